@@ -10,6 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
@@ -84,6 +87,25 @@ public enum Platform {
         channel.force(true);
       }
     }
+  }
+
+  /**
+   * Creates a directory and its missing parents for their owner alone, whatever the umask. An
+   * existing directory is restricted too, which protects all that is already in it. On Windows, the
+   * directory inherits its access rights.
+   *
+   * @throws IOException also if the directory belongs to another user
+   */
+  public void createPrivateDirectory(Path directory) throws IOException {
+    if (this == WINDOWS) {
+      Files.createDirectories(directory);
+      return;
+    }
+    Set<PosixFilePermission> mode = PosixFilePermissions.fromString("rwx------");
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(mode));
+    }
+    Files.setPosixFilePermissions(directory, mode);
   }
 
   /**

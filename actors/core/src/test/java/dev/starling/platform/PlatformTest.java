@@ -9,6 +9,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.agrona.concurrent.NoOpIdleStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,23 @@ class PlatformTest {
   })
   void shouldKnowTheNamesThatJavaReports(String osName, Platform expected) {
     assertThat(Platform.of(osName)).isEqualTo(expected);
+  }
+
+  @Test
+  void shouldCloseANewDirectoryItsNewParentsAndAnExistingOneToOtherUsers() throws IOException {
+    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
+    Path nested = folder.resolve("a/b");
+
+    Platform.LINUX.createPrivateDirectory(nested);
+    assertThat(modeOf(nested)).isEqualTo(modeOf(nested.getParent())).isEqualTo("rwx------");
+    assertThat(modeOf(folder)).isEqualTo("rwxrwxrwx");
+
+    Platform.LINUX.createPrivateDirectory(folder);
+    assertThat(modeOf(folder)).isEqualTo("rwx------");
+  }
+
+  private static String modeOf(Path path) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
   }
 
   @ParameterizedTest

@@ -13,6 +13,7 @@ import dev.starling.policy.AuditLog;
 import dev.starling.policy.SitePolicy;
 import dev.starling.privacy.PrivacyLedger;
 import dev.starling.rundir.RunDirectory;
+import dev.starling.saved.IoErrors;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.ModelJson;
 import dev.starling.saved.NpyFile;
@@ -36,7 +37,7 @@ public final class SiteDirectory implements SiteDisk {
   private final SiteExports exports;
 
   /**
-   * Opens a site's directory, and reads its {@code site.conf}.
+   * Opens a site's directory, closes it to other users, and reads its {@code site.conf}.
    *
    * @throws RuntimeException with a one-line message if the directory is not that of a site
    */
@@ -54,6 +55,14 @@ public final class SiteDirectory implements SiteDisk {
           "the site "
               + directory
               + " has no train.csv: put the site's training rows there, or in train.parquet");
+    }
+    try {
+      Platform.current().createPrivateDirectory(directory);
+    } catch (IOException foreign) {
+      throw new IllegalArgumentException(
+          "cannot close the site %s to other users (%s): run this command as the directory's owner, or change the owner with chown"
+              .formatted(directory, IoErrors.reason(foreign)),
+          foreign);
     }
     audit = new AuditLog(directory, clock);
     ledger = new PrivacyLedger(directory.resolve(SitePrivacy.LEDGER_FILE), clock);

@@ -1,12 +1,19 @@
 package dev.starling.cluster.aeron;
 
+import dev.starling.platform.Platform;
 import java.io.File;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
@@ -27,7 +34,47 @@ final class DriverDirectory {
    */
   static final String PREFIX = "starling-driver-";
 
+  /**
+   * The subdirectory with the files of a driver that runs inside a node. Aeron creates its
+   * directory anew with the process's umask, so only a parent can keep other users out.
+   */
+  static final String EMBEDDED = "aeron";
+
   private DriverDirectory() {}
+
+  /** Creates an empty directory for this user alone, and returns its {@link #EMBEDDED}. */
+  static Path createPrivate(Path directory) throws IOException {
+    remove(directory);
+    Platform.current().createPrivateDirectory(directory);
+    requireOwn(directory);
+    return directory.resolve(EMBEDDED);
+  }
+
+  /** Creates a lock file or a log file for this user alone, unless it exists. */
+  static void touch(Path file) throws IOException {
+    if (!Files.exists(file)) {
+      FileChannel.open(
+              file,
+              Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
+          .close();
+    }
+  }
+
+  /** The names of drivers are predictable, and every user may create one in {@code /dev/shm}. */
+  static void requireOwn(Path directory) {
+    try {
+      UserPrincipal owner = Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS);
+      if (Platform.current() == Platform.LINUX
+          && !owner.equals(Files.getOwner(Path.of("/proc/self")))) {
+        throw new IOException(
+            "it belongs to the user %s: remove it, or set aeron.directory to another directory"
+                .formatted(owner));
+      }
+    } catch (IOException fault) {
+      throw unusable(directory, fault);
+    }
+  }
 
   /** Returns the directory of an embedded driver. */
   static Path ofProcess(Path parent, String node, long pid) {

@@ -44,12 +44,14 @@ final class DriverLife {
     return silentMs <= GONE_MS || (silentMs <= LIVENESS_MS && hasProcess(directory));
   }
 
-  /** Returns whether {@code directory} was left behind by a dead driver of any user. */
+  /** Returns whether {@code directory} was left behind by a dead driver. */
   static boolean isLeftover(Path directory) {
-    // An unreadable CnC file is being created or removed, or belongs to another Aeron version.
-    return beatMs(directory).isPresent()
-        ? !isAlive(directory)
-        : !Files.exists(directory.resolve(CncFileDescriptor.CNC_FILE));
+    Path embedded = directory.resolve(DriverDirectory.EMBEDDED);
+    Path files = Files.exists(embedded) ? embedded : directory;
+    // An unreadable CnC file is being created or removed, or is of another user or Aeron version.
+    return beatMs(files).isPresent()
+        ? !isAlive(files)
+        : Files.notExists(files.resolve(CncFileDescriptor.CNC_FILE));
   }
 
   /** Returns the process id of the driver that last used {@code directory}. */

@@ -73,7 +73,8 @@ final class DriverLock implements AutoCloseable {
     FileChannel channel = null;
     boolean taken = false;
     try {
-      Object created = keyOfExisting(file);
+      DriverDirectory.touch(file);
+      Object created = keyOf(file);
       channel = FileChannel.open(file, StandardOpenOption.WRITE);
       // If the file was removed meanwhile, we locked a file that no other process can see.
       taken = channel.tryLock() != null && Objects.equals(created, keyOf(file));
@@ -89,13 +90,6 @@ final class DriverLock implements AutoCloseable {
         HELD.remove(file);
       }
     }
-  }
-
-  private static Object keyOfExisting(Path file) throws IOException {
-    if (!Files.exists(file)) {
-      FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
-    }
-    return keyOf(file);
   }
 
   /** Returns the file system's identity of a file. */

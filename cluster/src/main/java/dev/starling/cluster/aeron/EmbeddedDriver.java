@@ -3,6 +3,7 @@ package dev.starling.cluster.aeron;
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -45,10 +46,7 @@ public final class EmbeddedDriver extends NodeDriver {
     Path directory = DriverDirectory.ofProcess(parent, node, ProcessHandle.current().pid());
     MediaDriver.Context context =
         new MediaDriver.Context()
-            .aeronDirectoryName(directory.toString())
             .epochClock(DriverClock.INSTANCE)
-            .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true)
             .threadingMode(ThreadingMode.INVOKER)
             .asyncExecutorIdleStrategy(DriverWait.ofHelper())
             .clientLivenessTimeoutNs(LIVENESS_NS)
@@ -62,8 +60,10 @@ public final class EmbeddedDriver extends NodeDriver {
             .errorHandler(faults)
             .warnIfDirectoryExists(false);
     try {
+      context.aeronDirectoryName(DriverDirectory.createPrivate(directory).toString());
       return new EmbeddedDriver(MediaDriver.launch(context), logs);
-    } catch (RuntimeException fault) {
+    } catch (IOException | RuntimeException fault) {
+      DriverDirectory.remove(directory);
       throw new DataPlaneException(
           "the media driver could not start in " + directory + ": " + fault.getMessage(), fault);
     }
@@ -118,6 +118,7 @@ public final class EmbeddedDriver extends NodeDriver {
   @Override
   public void close() {
     driver.close();
+    DriverDirectory.remove(Path.of(directory()).getParent());
   }
 
   /** Returns the default parent of driver directories: shared memory if the system has it. */

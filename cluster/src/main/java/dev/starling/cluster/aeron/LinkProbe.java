@@ -118,14 +118,15 @@ public final class LinkProbe implements AutoCloseable {
     Path directory = DriverDirectory.ofHost(parent, "probe", UUID.randomUUID().toString());
     MediaDriver driver = null;
     try {
+      Path files = DriverDirectory.createPrivate(directory);
       driver =
           MediaDriver.launch(
-              DriverProcess.context(directory, TransportBudget.MIN_TERM_BYTES, planned.mtuBytes())
-                  .dirDeleteOnShutdown(true)
+              DriverProcess.context(files, TransportBudget.MIN_TERM_BYTES, planned.mtuBytes())
                   .errorHandler(LinkProbe::log));
-      return new LinkProbe(driver, directory.toString(), planned, clock);
+      return new LinkProbe(driver, files.toString(), planned, clock);
     } catch (IOException | AeronException fault) {
       CloseHelper.quietClose(driver);
+      DriverDirectory.remove(directory);
       throw new DataPlaneException(
           "a media driver cannot start in " + parent + ": " + fault.getMessage(), fault);
     }
@@ -218,5 +219,8 @@ public final class LinkProbe implements AutoCloseable {
   @Override
   public void close() {
     CloseHelper.closeAll(aeron, driver);
+    if (driver != null) {
+      DriverDirectory.remove(Path.of(driver.aeronDirectoryName()).getParent());
+    }
   }
 }

@@ -35,9 +35,10 @@ public final class SharedDriver extends NodeDriver {
 
   /**
    * Keeps Ctrl-C in the terminal of the node that started the driver from killing it while others
-   * use it. The JVM installs no handler for a signal that is ignored at its start.
+   * use it. The JVM installs no handler for a signal that is ignored at its start. The umask keeps
+   * other users out of the log buffers, which hold models.
    */
-  private static final String DEAF_TO_THE_TERMINAL = "trap '' INT HUP; exec \"$@\"";
+  private static final String SHELL_SCRIPT = "trap '' INT HUP; umask 077; exec \"$@\"";
 
   /** The property with which the start script names the class data archive of the driver's JVM. */
   private static final String JAVA_OPTION = "starling.driver.option";
@@ -164,6 +165,7 @@ public final class SharedDriver extends NodeDriver {
     if (!DriverLife.isAlive(directory)) {
       start();
     }
+    DriverDirectory.requireOwn(directory);
     Aeron.Context own = context.clone();
     if (savesCpu) {
       own.idleStrategy(new SleepingMillisIdleStrategy(SAVING_CONDUCTOR_MS));
@@ -291,6 +293,7 @@ public final class SharedDriver extends NodeDriver {
     // These options are meant for the node, such as its heap size or a suspended debugger.
     builder.environment().keySet().removeAll(List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS"));
     try {
+      DriverDirectory.touch(log);
       return builder.start();
     } catch (IOException fault) {
       throw new DataPlaneException(
@@ -299,7 +302,7 @@ public final class SharedDriver extends NodeDriver {
   }
 
   private List<String> command(int termBytes) {
-    List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", DEAF_TO_THE_TERMINAL, "sh"));
+    List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", SHELL_SCRIPT, "sh"));
     command.add(Platform.javaCommand());
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(argument -> argument.startsWith("--"))

@@ -5,6 +5,7 @@ import dev.starling.cluster.files.FileMessage.FileEntry;
 import dev.starling.cluster.files.FileMessage.FileSet;
 import dev.starling.data.Digests;
 import dev.starling.data.LoadProgress;
+import dev.starling.platform.Platform;
 import dev.starling.saved.IoErrors;
 import dev.starling.summary.NumberFormats;
 import java.io.File;
@@ -95,7 +96,7 @@ public record DataCache(Path root, String owner, long maxBytes) {
       long bytes = listing.stream().mapToLong(FileEntry::bytes).reduce(0, Math::addExact);
       requireWithinBound(bytes, inUse);
       try {
-        Files.createDirectories(directory());
+        Platform.current().createPrivateDirectory(directory());
         evictFor(entry, bytes, inUse);
         onDownload.run();
         download(source, set, listing, bytes, entry);

@@ -11,6 +11,7 @@ import dev.starling.cluster.files.FileMessage.SharedData;
 import dev.starling.cluster.files.FileMessage.Store;
 import dev.starling.data.DataException;
 import dev.starling.data.source.SourceFiles;
+import dev.starling.platform.Platform;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.NumberFormats;
 import java.io.IOException;
@@ -125,6 +126,7 @@ public final class SubmitterFiles {
       }
       listed.forEach(file -> files.put(file, set));
     }
+    Platform.current().createPrivateDirectory(cache);
     String version = node.name() + files.keySet();
     Path folder =
         cache.resolve(UUID.nameUUIDFromBytes(version.getBytes(StandardCharsets.UTF_8)).toString());

@@ -2,7 +2,9 @@ package dev.starling.cluster.aeron;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aeron.Aeron;
 import io.aeron.protocol.DataHeaderFlyweight;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -10,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +49,23 @@ class SharedDriverTest {
       rig.awaitBothWays(TIMEOUT_SECONDS);
       assertThat(directories()).hasSize(1);
       assertThat(rig.first.isConnectedTo(List.of(rig.firstRoute, rig.secondRoute))).isTrue();
+      for (Path entry : entries()) {
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(entry)))
+            .as("the mode of %s", entry)
+            .endsWith("------");
+      }
     }
+  }
+
+  @Test
+  void shouldNotConnectToTheDriverOfAnotherUser() throws Exception {
+    assumeTrue(System.getProperty("user.name").equals("root"), "platform: chown needs root");
+    SharedDriver driver = PlaneRig.driver(parent, HERE);
+    driver.startEarly();
+    Files.setAttribute(Path.of(driver.directory()), "unix:uid", 65_534);
+
+    assertThatThrownBy(() -> driver.connect(new Aeron.Context()))
+        .hasMessageContaining("it belongs to the user");
   }
 
   @Test

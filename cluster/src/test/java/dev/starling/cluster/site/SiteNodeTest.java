@@ -28,6 +28,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -110,6 +111,16 @@ class SiteNodeTest {
       assertThat(SystemNanoClock.INSTANCE.nanoTime()).as("a connection").isLessThan(deadlineNs);
       idle.idle();
     }
+  }
+
+  @Test
+  void shouldCloseADirectoryThatWasReadableByAllUsers() throws IOException {
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+    start(north, "").close();
+
+    assertThat(Files.getPosixFilePermissions(directory))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
   }
 
   static Stream<SiteMessage> messagesOfSites() {
