@@ -10,7 +10,7 @@ import signal
 import subprocess
 import sys
 from pathlib import Path
-from typing import Sequence
+from typing import Callable, Sequence
 
 from ._errors import StarlingError
 from ._launcher import find_installation
@@ -20,15 +20,27 @@ PREFIX = "starling: "
 KEPT_LINES = 200
 LINES_OF_A_CRASH = 10
 # The last line of a command that has written a directory.
-DIRECTORY = re.compile(r"results {2,}(.+)|(?:combined )?report: (.+)/[^/]+\.html")
+DIRECTORY = re.compile(r"results {2,}(.+?)(?:, and runs/\S+ at each site)?|(?:combined )?report: (.+)/[^/]+\.html")
 # In its own process group, the command does not notice that the terminal closes or that Python is killed. A subshell
 # therefore sends it a hang-up when Python's end of the pipe closes.
 HANG_UP_WITH_PARENT = 'exec 3<&0 </dev/null; (read -r _ <&3; kill -s HUP 0) >/dev/null 2>&1 & exec "$@" 3<&-'
+# Under nohup the command would inherit that hang-ups are ignored, which neither a shell nor Java can undo. Python
+# itself ignores SIGPIPE, and a shell's background job SIGINT.
+WITH_DEFAULT_SIGNALS = """import os, signal, sys
+for number in signal.SIGHUP, signal.SIGINT, signal.SIGPIPE:
+    signal.signal(number, signal.SIG_DFL)
+os.execv(sys.argv[1], sys.argv[1:])"""
 
 
-def run_command(command: str, arguments: Sequence[str]) -> Path | None:
-    """Returns the directory of the results, or None if the command has written none, as in a dry run."""
-    words = ["/bin/sh", "-c", HANG_UP_WITH_PARENT, "starling", find_installation(command), command, *arguments]
+def run_command(command: str, arguments: Sequence[str], on_results: Callable[[Path], None] | None = None
+                ) -> Path | None:
+    """Returns the directory of the results, or None if the command has written none, as in a dry run.
+
+    Args:
+        on_results: called with that directory, also if the command has failed or was interrupted.
+    """
+    words = [sys.executable, "-ISc", WITH_DEFAULT_SIGNALS,
+             "/bin/sh", "-c", HANG_UP_WITH_PARENT, "starling", find_installation(command), command, *arguments]
     # The command gets each Ctrl-C only from here, because a second one makes it exit without results.
     process = subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                                encoding="utf-8", errors="replace", **OWN_GROUP)
@@ -47,9 +59,11 @@ def run_command(command: str, arguments: Sequence[str]) -> Path | None:
                 interruption = error
                 with contextlib.suppress(ProcessLookupError):
                     os.killpg(process.pid, signal.SIGINT)
+    directory, later = _directory(list(lines))
+    if directory and on_results:
+        on_results(directory)
     if interruption:
         raise interruption
-    directory, later = _directory(list(lines))
     if process.returncode:
         raise StarlingError(_message(command, process.returncode, directory, later))
     return directory

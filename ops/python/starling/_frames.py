@@ -3,13 +3,14 @@ from __future__ import annotations
 
 import hashlib
 import importlib
+import io
 import sys
 import tempfile
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Container
 
 if TYPE_CHECKING:
-    from pandas import DataFrame
+    from pandas import DataFrame, Series
 
 HASH_DIGITS = 16
 
@@ -26,20 +27,73 @@ def is_frame(value: object) -> bool:
     return isinstance(value, getattr(sys.modules.get("pandas"), "DataFrame", ()))
 
 
-def store(frame: DataFrame, folder: Path) -> Path:
-    """Writes a file that is named by its content, so that an experiment on the same DataFrame resumes."""
+def store(frame: DataFrame, folder: Path, untimed: Container[str] = ()) -> Path:
+    """Writes a file that is named by its content, so that an experiment on the same DataFrame resumes.
+
+    Args:
+        untimed: the columns that a saved model has learnt as numbers or categories, and must get as such.
+    """
     require("pyarrow", "a DataFrame as data")
+    frame = frame.rename(columns=str)
+    for position, name in enumerate(frame.columns):
+        column = frame.iloc[:, position]
+        if str(name).strip() not in untimed and (times := as_timestamps(column)) is not column:
+            frame.isetitem(position, times.array)
     folder.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(prefix=".data-", dir=folder) as temporary:
         written = Path(temporary, "data.parquet")
-        # An index is never a feature, but options such as holdout_by can use a named one.
-        frame.rename(columns=str).to_parquet(written, engine="pyarrow", index=any(frame.index.names))
+        _write(frame, written)
         digest = hashlib.sha256()
         with written.open("rb") as file:
             while block := file.read(1 << 20):
                 digest.update(block)
         stored = folder.absolute() / f"data-{digest.hexdigest()[:HASH_DIGITS]}.parquet"
         return stored if stored.exists() else written.replace(stored)
+
+
+def as_timestamps(column: Series) -> Series:
+    """Returns periods as their starts, and times of day as times of 1970-01-01. Other columns stay as they are.
+
+    Parquet holds a period as a number without a unit, and Starling reads its times of day as categories.
+    """
+    pandas = sys.modules["pandas"]
+    kind = pandas.api.types.infer_dtype(column.dropna() if column.dtype == object else column)
+    if kind == "period":
+        return pandas.to_datetime(column.astype(object).map(lambda each: each.start_time, na_action="ignore"))
+    if kind == "time" or str(column.dtype).startswith(("time32", "time64")):
+        texts = column.astype(object).map(lambda each: f"1970-01-01 {each:%H:%M:%S.%f}", na_action="ignore")
+        return pandas.to_datetime(texts)
+    return column
+
+
+def _write(frame: DataFrame, file: Path) -> None:
+    # An index is never a feature, but options such as holdout_by can use a named one.
+    has_index = any(name is not None for name in frame.index.names)
+    try:
+        frame.to_parquet(file, engine="pyarrow", index=has_index)
+    except _refusals():
+        pandas = sys.modules["pandas"]
+        columns = [writable(column).array for _, column in frame.items()]
+        levels = [writable(frame.index.get_level_values(i).to_series()).array for i in range(frame.index.nlevels)]
+        index = pandas.MultiIndex.from_arrays(levels, names=frame.index.names)
+        plain = pandas.DataFrame(dict(enumerate(columns)), index=index).set_axis(frame.columns, axis="columns")
+        plain.to_parquet(file, engine="pyarrow", index=has_index)
+
+
+def writable(column: Series) -> Series:
+    """Returns a column that Parquet cannot hold, such as mixed objects or the bins of `pandas.cut`, as text."""
+    if isinstance(column.dtype, sys.modules["pandas"].SparseDtype):
+        column = column.sparse.to_dense()
+    try:
+        column.to_frame("values").reset_index(drop=True).to_parquet(io.BytesIO(), engine="pyarrow")
+        return column
+    except _refusals():
+        texts = column.astype(object).map(str, na_action="ignore")
+        return texts.astype("category") if column.dtype == "category" else texts
+
+
+def _refusals() -> tuple[type[Exception], ...]:
+    return sys.modules["pyarrow"].ArrowException, TypeError, ValueError, OverflowError
 
 
 def read_csv(file: Path) -> DataFrame:

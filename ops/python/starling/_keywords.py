@@ -4,7 +4,7 @@ from __future__ import annotations
 import json
 import os
 from pathlib import Path
-from typing import Any, Iterator, Mapping
+from typing import Any, Container, Iterator, Mapping
 
 from ._frames import is_frame, store
 
@@ -13,6 +13,8 @@ SWITCHES = {"header": ("no", "yes"), "seal": ("off", "on")}
 REPEATED = ("compare", "set")
 COLUMNS = ("target", "holdout-by", "sample-weights")
 COLUMN_LISTS = ("without", "categorical")
+SOURCES = ("data", "test", "validation")
+MAX_WORD_BYTES = (128 << 10) - 1  # Linux's MAX_ARG_STRLEN, without the final NUL
 
 
 def spelled(keyword: str) -> str:
@@ -20,27 +22,57 @@ def spelled(keyword: str) -> str:
     return keyword.rstrip("_").replace("__", ".").replace("_", "-")
 
 
-def arguments(keywords: Mapping[str, Any], folder: Path) -> list[str]:
-    """Returns the words of a command line. DataFrames are written to `folder`."""
+def arguments(keywords: Mapping[str, Any], folder: Path, untimed: Container[str] = ()) -> list[str]:
+    """Returns the words of a command line. DataFrames are written to `folder`; see `store` for `untimed`."""
     words = []
+    value: Any
     for keyword, given in keywords.items():
-        name, value = spelled(keyword), plain(given, folder)
-        if name in COLUMNS and isinstance(value, list):
-            value = _column(value)
-        elif name in COLUMN_LISTS and isinstance(value, list):
-            value = ",".join(_quoted(_column(each)) for each in value) or None
-        if "." in name:
-            words += assignments({name: value})
-        elif isinstance(value, dict):
-            words += assignments(value if name == "set" else {name: value})
-        elif isinstance(value, list):
-            texts = list(map(_text, value))
-            words += [f"--{name}={text}" for text in (texts if name in REPEATED or not texts else [",".join(texts)])]
-        elif isinstance(value, bool):
-            words += [f"--{name}={SWITCHES[name][value]}"] if name in SWITCHES else [f"--{name}"] * value
-        elif value is not None:
-            words.append(f"--{name}={value}")
+        name = spelled(keyword)
+        if name in COLUMNS and given is not None:
+            value = _column(given, keyword)
+        elif name in COLUMN_LISTS and hasattr(given, "__iter__") and not isinstance(given, str) and not is_frame(given):
+            labels = sorted(given, key=str) if isinstance(given, (set, frozenset)) else given
+            value = ",".join(_quoted(_column(each, keyword)) for each in labels) or None
+        elif name in SOURCES + COLUMN_LISTS and not _is_single(given, name):
+            raise wrong_argument(keyword, given, "a DataFrame or a path" if name in SOURCES else "labels of columns")
+        else:
+            value = plain(given, folder, keyword, untimed)
+        for word in _words(name, value):
+            if "\0" in word or len(os.fsencode(word)) > MAX_WORD_BYTES:
+                raise ValueError(f"'{keyword}' cannot be passed to a command: it has a NUL or more than 128 KiB")
+            words.append(word)
     return words
+
+
+def _is_single(value: Any, name: str) -> bool:
+    """Whether a value is one data source, a block of its keys, or one column, as the option `name` requires."""
+    if name in SOURCES:
+        return value is None or is_frame(value) or isinstance(value, (str, os.PathLike, Mapping))
+    return not is_frame(value)
+
+
+def _words(name: str, value: Any) -> list[str]:
+    if "." in name:
+        return assignments({name: value})
+    if isinstance(value, dict):
+        return assignments(value if name == "set" else {name: value})
+    if isinstance(value, list):
+        texts = list(map(_text, value))
+        return [f"--{name}={text}" for text in (texts if name in REPEATED or not texts else [",".join(texts)])]
+    if isinstance(value, bool):
+        return [f"--{name}={SWITCHES[name][value]}"] if name in SWITCHES else [f"--{name}"] * value
+    return [] if value is None else [f"--{name}={value}"]
+
+
+def wrong_argument(name: str, value: Any, expected: str) -> TypeError:
+    kind = f"{type(value).__module__}.{type(value).__name__}".removeprefix("builtins.")
+    return TypeError(f"'{name}' takes no {kind}: pass {expected}")
+
+
+def path_argument(name: str, value: Any) -> Path:
+    if not isinstance(value, (str, os.PathLike)):
+        raise wrong_argument(name, value, "a path")
+    return Path(value)
 
 
 def assignments(keys: Mapping[str, Any]) -> list[str]:
@@ -48,22 +80,30 @@ def assignments(keys: Mapping[str, Any]) -> list[str]:
     return [f"--set={key}={_text(value)}" for key, value in _leaves(keys, "")]
 
 
-def plain(value: Any, folder: Path) -> Any:
-    """Returns a value that JSON can hold, with spelled keys, without entries of None, and with paths for DataFrames."""
+def plain(value: Any, folder: Path, name: str = "", untimed: Container[str] = ()) -> Any:
+    """Returns a value that JSON can hold, with spelled keys, without entries of None, and with paths for DataFrames.
+
+    Args:
+        name: of the argument, for errors; empty for a dict of arguments.
+    """
     if is_frame(value):
-        return str(store(value, folder))
+        if (repeated := (labels := value.columns.map(str))[labels.duplicated()]).size:
+            raise ValueError(f"'{name}' has several columns with the label '{repeated[0]}': rename or drop them")
+        return str(store(value, folder, untimed))
     if isinstance(value, os.PathLike):
         return os.fspath(value)
     if isinstance(value, Mapping):
-        return {spelled(key): plain(each, folder) for key, each in value.items() if each is not None}
-    if hasattr(value, "tolist"):  # NumPy's arrays and scalars, and the columns of a DataFrame
+        if wrong := [key for key in value if not isinstance(key, str)]:
+            raise TypeError(f"'{name}' has the key {wrong[0]!r}: keys must be strings")
+        return {spelled(key): plain(each, folder, f"{name}.{key}".lstrip("."), untimed)
+                for key, each in value.items() if each is not None}
+    if hasattr(value, "tolist") and not isinstance(value, type):  # NumPy's arrays and scalars, and pandas' Series
         value = value.tolist()
     if isinstance(value, (list, tuple, range)):
-        return [plain(each, folder) for each in value]
+        return [plain(each, folder, name, untimed) for each in value]
     if value is None or isinstance(value, (str, int, float)):
         return value
-    raise TypeError(f"Starling takes no {type(value).__module__}.{type(value).__name__}: pass a text, number, bool, "
-                    "path, list, dict or pandas DataFrame")
+    raise wrong_argument(name, value, "a text, number, bool, path, list, dict or pandas DataFrame")
 
 
 def hocon(value: Any) -> str:
@@ -75,9 +115,13 @@ def hocon(value: Any) -> str:
     return json.dumps(value, ensure_ascii=False)
 
 
-def _column(label: Any) -> str:
-    """Returns the name that a column has in Parquet. The label of a MultiIndex's column has become a list."""
-    return str(tuple(map(str, label))) if isinstance(label, list) else str(label)
+def _column(label: Any, argument: str) -> str:
+    """Returns the name that a column has in Parquet. The label of a MultiIndex's column is a tuple."""
+    if isinstance(label, (tuple, list)):
+        return str(tuple(map(str, label)))
+    if getattr(label, "ndim", 0) or isinstance(label, (Mapping, set)):
+        raise wrong_argument(argument, label, "the label of a column")
+    return str(label)
 
 
 def _quoted(name: str) -> str:

@@ -6,9 +6,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Mapping
 
 from ._command import run_command
-from ._keywords import arguments, assignments, hocon, plain
+from ._keywords import arguments, assignments, hocon, path_argument, plain
+from ._labels import save_labels
 from ._launcher import find_installation
-from ._results import Experiment, Run
+from ._results import Experiment, Run, untimed
 
 if TYPE_CHECKING:
     from pandas import DataFrame
@@ -59,24 +60,28 @@ def experiment(source: str | os.PathLike[str] | None = None, *,
     given = {name: value for name, value in options.items() if name in EXPERIMENT_OPTIONS}
     keys = plain({name: value for name, value in options.items() if name not in given}, folder)
     if data is not None:
-        keys["sweep.data.source"] = plain(data, folder)
+        keys["sweep.data.source"] = plain(data, folder, "data")
     if source is None:
         if options.get("out") is None:
             raise TypeError("experiment needs the name or file of an experiment, or else its keys and the directory "
                             "'out'")
         source, keys = _write_experiment(keys, Path(options["out"])), {}
+    path_argument("source", source)
     words = [*assignments(keys), *arguments(given, folder), "--", os.fspath(source)]
     return Experiment(run_command("experiment", words))
 
 
 def _run(command: str, options: Mapping[str, Any]) -> Run:
     find_installation(command)  # before a large DataFrame is written in vain
-    return Run(run_command(command, arguments(options, _data_folder(options))))
+    start = options.get("from_", options.get("from"))
+    kept = () if start is None else untimed(path_argument("from_", start).absolute())
+    words = arguments(options, _data_folder(options), kept)
+    return Run(run_command(command, words, lambda directory: save_labels(options["data"], directory)))
 
 
 def _data_folder(options: Mapping[str, Any]) -> Path:
     """Returns the parent of the results' directory, because the directory of a run must be empty."""
-    return Path("runs") if options.get("out") is None else Path(options["out"]).absolute().parent
+    return Path("runs") if options.get("out") is None else path_argument("out", options["out"]).absolute().parent
 
 
 def _write_experiment(keys: Mapping[str, Any], directory: Path) -> Path:

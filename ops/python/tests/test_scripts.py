@@ -1,5 +1,7 @@
 """train, simulate and experiment: their command lines with a scripted launcher, and their results with Starling."""
+import datetime
 import io
+import json
 import os
 import signal
 import subprocess
@@ -12,6 +14,8 @@ from support import TIMEOUT_SECONDS, has_ended, until
 
 import starling
 from starling._launcher import find_installation
+from starling._frames import store
+from starling._labels import restore_labels, save_labels
 
 pandas = pytest.importorskip("pandas")
 pytest.importorskip("pyarrow")
@@ -88,8 +92,15 @@ def test_columns_may_have_any_label(launcher):
 def test_arguments_that_have_no_spelling_are_refused(launcher):
     launcher("")
 
-    with pytest.raises(TypeError, match="takes no builtins.object"):
-        starling.train(object())
+    frame = visits(4)
+    for name, value in [("data", object()), ("test", 3), ("target", frame.ill), ("without", frame), ("out", 3),
+                        ("lr", 1j), ("set", {1: 2}), ("from_", frame), ("seed", "\0"), ("data", frame[["age", "age"]])]:
+        with pytest.raises((TypeError, ValueError), match=f"^'{name}' "):
+            starling.train(**{name: value})
+    with pytest.raises(TypeError, match="^'sweep.run.learners' takes no set"):
+        starling.experiment("loss", sweep={"run.learners": {2, 4}})
+    with pytest.raises(TypeError, match="^'data' takes no object"):
+        starling.Model("run").predict(object())
     with pytest.raises(TypeError, match="its keys and the directory 'out'"):
         starling.experiment(claim="c")
     with pytest.raises(TypeError, match="takes no 'out'"):
@@ -123,9 +134,17 @@ def test_a_run_needs_neither_pandas_nor_numpy_nor_torch(launcher):
         "ImportError: reading metrics.csv as a DataFrame needs pandas: pip install pandas pyarrow\n")
 
 
-def test_the_command_ends_when_python_is_killed(launcher):
+def test_the_directory_of_a_run_among_sites_is_that_of_the_submitter(launcher):
+    launcher("echo 'results     runs/a, b, and runs/20260101-seed1 at each site'")
+
+    assert starling.train(sites=True).directory == Path("runs/a, b").absolute()
+
+
+@pytest.mark.parametrize("hang_up", [signal.SIG_DFL, signal.SIG_IGN], ids=["terminal", "nohup"])
+def test_the_command_ends_when_python_is_killed(launcher, hang_up):
     launcher("echo $$; exec sleep 600")
-    with python("import starling; starling.train()", preexec_fn=default_signals) as process:
+    with python("import starling; starling.train()",
+                preexec_fn=lambda: signal.signal(signal.SIGHUP, hang_up)) as process:
         command = int(process.stderr.readline())
 
         process.kill()
@@ -178,6 +197,65 @@ def test_a_dataframe_trains_tabular_and_its_predictions_have_its_index_and_equal
     expected = pandas.read_csv(io.StringIO(printed)).iloc[:, -3:].set_axis(new.index)
     expected = expected.astype({"probability no": "float32", "probability yes": "float32"})
     pandas.testing.assert_frame_equal(predicted, expected, check_exact=True)
+
+
+def test_default_labels_bins_periods_and_mixed_objects_train_and_text_labels_come_back():
+    random = numpy.random.default_rng(1)
+    frame = pandas.DataFrame(random.normal(size=(600, 3))).set_axis(pandas.Index(random.permutation(600), name="row"))
+    frame[1] = [[1, "a", 2.5][row % 3] for row in range(600)]
+    frame[3] = pandas.cut(random.integers(18, 90, 600), [0, 30, 50, 70, 100])
+    frame[4] = pandas.period_range("1990Q1", periods=600, freq="Q")
+    frame[5] = [datetime.time(row // 60, row % 60) for row in range(600)]
+    frame["code"] = pandas.Categorical(numpy.where(frame[0] - frame[2] > 0, "410", " 250"))
+
+    run = starling.simulate(frame, target="code", without=[1], learners=2, updates=300, **QUICK)
+
+    features = {each["name"]: each for each in json.loads((run.directory / "model.json").read_text())["features"]}
+    assert "(30, 50]" in features["3"]["words"] and "time" in features["4"] and "time" in features["5"]
+    predicted = starling.Run(run.directory).model.predict(frame[[5, 4, 3, 2, 0]]).prediction
+    assert (predicted == frame.code).mean() > 0.9
+
+
+@pytest.mark.parametrize("labels, predicted", [
+    (["0", "1"], [0, 1]), ([" >50K", "e\u0301"], [">50K", "\xe9"]), (["true", "false"], [True, False]),
+    ([1.0, 2.0], [1, 2]), (pandas.array([3, 4], "Int8"), [3, 4]), ([True, False], [True, False]),
+    (pandas.cut([1, 3], [0, 2, 4]), ["(0, 2]", "(2, 4]"]),
+    (pandas.period_range("2024-01", periods=2, freq="M"), ["2024-01-01T00:00:00Z", "2024-02-01T00:00:00Z"])])
+def test_a_predicted_class_equals_its_label(labels, predicted):
+    Path("model.json").write_text('{"target": {"name": "y", "classes": ["a", "b"]}}')
+    Path("summary.json").touch()
+    target = pandas.Series(labels)
+    save_labels(pandas.DataFrame({"y": target[::-1]}), Path())
+
+    restored = restore_labels(pandas.Series(predicted), Path())
+
+    assert list(restored) == list(target) and (restored.dtype == target.dtype or target.dtype == "category")
+
+
+def test_every_type_of_time_is_stored_as_a_timestamp_unless_a_saved_model_has_learnt_it_otherwise():
+    import pyarrow.parquet
+    months = pandas.Series([pandas.Period("2024-03"), None], dtype="period[M]")
+    clock = pandas.Series([datetime.time(10, 30), None])
+    frame = pandas.DataFrame({"months": months, "objects": months.astype(object), "clock": clock,
+                              "arrow": clock.astype(pandas.ArrowDtype(pyarrow.time64("us")))})
+    given = frame.copy()
+
+    stored = pyarrow.parquet.read_table(store(frame, Path())).to_pydict()
+
+    assert list(stored.values()) == [[datetime.datetime(2024, 3, 1), None]] * 2 + [
+        [datetime.datetime(1970, 1, 1, 10, 30), None]] * 2
+    pandas.testing.assert_frame_equal(frame, given)
+    assert pyarrow.parquet.read_table(store(frame, Path(), {"months"})).to_pydict()["months"] == [650, None]
+
+
+def test_columns_and_indices_that_parquet_refuses_keep_their_missing_values():
+    bins = pandas.cut([1, 3, numpy.nan], [0, 2, 4])
+    frame = pandas.DataFrame({"mixed": [1, "a", None], "sparse": pandas.arrays.SparseArray([0, 2, 0]), "bins": bins,
+                              "huge": [10 ** 30, 1, None]}, index=pandas.Index(bins, name="band"))
+
+    stored = pandas.read_parquet(store(frame, Path())).reset_index()
+
+    assert list(stored.iloc[1]) == ["(2, 4]", "a", 2, "(2, 4]", "1"] and stored.iloc[2].isna().sum() == 4
 
 
 def test_an_experiment_of_keywords_on_a_dataframe_resumes_with_more_seeds():

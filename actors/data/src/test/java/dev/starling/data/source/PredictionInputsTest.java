@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,25 @@ class PredictionInputsTest {
             List.of("007", "red", "1.5"), List.of("8", "green", ""), List.of("9", "NA", "2"));
     assertThat(told.features())
         .containsExactly(List.of(1f, 1f, 0f), List.of(2f, -1f, 0f), List.of(2f, -1f, 1f));
+  }
+
+  @Test
+  void shouldMatchThePandasDefaultLabelsByNameUnlessTheTableCountsAnew() {
+    DataSchema gapped =
+        new DataSchema(
+            Stream.of("0", "2", "3")
+                .map(name -> FeatureColumn.ofNumbers(name, 0, Scale.NONE))
+                .toList(),
+            PLANTS.target());
+    for (String table :
+        List.of(
+            "3,0,2\n7,5,6\n", "0,1,2,3,kind\n5,9,6,7,oak\n", "0,1,2\n5,6,7\n", "a,b,c\n5,6,7\n")) {
+      assertThat(read(table, "-?header=yes", gapped).features())
+          .as(table)
+          .containsExactly(List.of(5f, 6f, 7f));
+    }
+    assertThatThrownBy(() -> read("3,0,kind\n7,5,1\n", "-?header=yes", gapped))
+        .hasMessageContaining("the model needs '2'");
   }
 
   @Test

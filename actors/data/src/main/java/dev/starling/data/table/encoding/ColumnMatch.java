@@ -8,7 +8,9 @@ import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableOptions;
 import dev.starling.data.text.NumberText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -29,16 +31,16 @@ public record ColumnMatch(List<ColumnEncoder> encoders, int target) {
       String file, TableFormat format, TableOptions options, DataSchema schema) {
     List<String> wanted =
         ColumnNames.unique(schema.columns().stream().map(FeatureColumn::name).toList());
-    boolean isNamed = format.hasHeader() && schema.isNamed();
-    boolean isBare = !isNamed && format.lastColumn() + 1 == wanted.size();
+    boolean isNamed =
+        format.hasHeader() && (schema.isNamed() || sharesLabels(format, wanted, schema));
+    List<Integer> own = withoutIndex(format).boxed().toList();
+    boolean isBare = !isNamed && own.size() == wanted.size();
     int target =
         !options.target().isEmpty()
             ? format.columnOf(options.target(), file)
             : isBare ? -1 : place(schema.target().name(), format, isNamed);
     List<Integer> places =
-        isBare
-            ? IntStream.range(0, wanted.size()).boxed().toList()
-            : wanted.stream().map(name -> place(name, format, isNamed)).toList();
+        isBare ? own : wanted.stream().map(name -> place(name, format, isNamed)).toList();
     if (!isNamed && !isBare && !wanted.stream().allMatch(ColumnMatch::isPlain)) {
       // Only one side has names: match by position, with the target last by default.
       target = target < 0 ? format.lastColumn() : target;
@@ -61,6 +63,26 @@ public record ColumnMatch(List<ColumnEncoder> encoders, int target) {
     return target;
   }
 
+  /**
+   * Returns whether a model's columns have pandas' default labels, 0, 1, 2 and so on, and the table
+   * uses them too. A table that lacks some and counts its features anew has only positions.
+   */
+  private static boolean sharesLabels(TableFormat format, List<String> wanted, DataSchema schema) {
+    List<String> names = withoutIndex(format).mapToObj(format::nameOf).toList();
+    long features = names.stream().filter(name -> !name.equals(schema.target().name())).count();
+    boolean countsAnew =
+        features >= wanted.size()
+            && IntStream.range(0, wanted.size()).allMatch(i -> names.get(i).equals("" + i));
+    return wanted.stream().allMatch(name -> name.matches("\\d+"))
+        && (Set.copyOf(names).containsAll(wanted)
+            || !(countsAnew || Collections.disjoint(Set.copyOf(names), wanted)));
+  }
+
+  private static IntStream withoutIndex(TableFormat format) {
+    return IntStream.rangeClosed(0, format.lastColumn())
+        .filter(column -> !format.indices().contains(column));
+  }
+
   private static boolean isPlain(String name) {
     return name.matches("column \\d+");
   }
@@ -77,7 +99,7 @@ public record ColumnMatch(List<ColumnEncoder> encoders, int target) {
   private static List<Integer> others(
       TableFormat format, TableOptions options, String file, int target) {
     List<Integer> without = format.columnsOf(options.without(), file);
-    return IntStream.rangeClosed(0, format.lastColumn())
+    return withoutIndex(format)
         .filter(column -> column != target && !without.contains(column))
         .boxed()
         .toList();
