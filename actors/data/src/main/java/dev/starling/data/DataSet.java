@@ -1,5 +1,6 @@
 package dev.starling.data;
 
+import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.function.IntToDoubleFunction;
 
@@ -29,6 +30,8 @@ public final class DataSet {
 
   /** The positions in {@link #featureArray} that were imputed; null if there are none. */
   private final BitSet missing;
+
+  private final Path datasetFile;
 
   /**
    * Takes ownership of both arrays: the caller must not modify them afterwards.
@@ -71,6 +74,7 @@ public final class DataSet {
     this.targets = targets;
     weights = null;
     missing = null;
+    datasetFile = null;
   }
 
   /** Creates a sparse data set, under the same conditions as a dense one. */
@@ -79,7 +83,7 @@ public final class DataSet {
     requireValid((long) rows.rows() * features);
   }
 
-  private DataSet(DataSet samples, float[] weights, BitSet missing) {
+  private DataSet(DataSet samples, float[] weights, BitSet missing, Path datasetFile) {
     name = samples.name;
     features = samples.features;
     layout = samples.layout;
@@ -89,6 +93,7 @@ public final class DataSet {
     targets = samples.targets;
     this.weights = weights;
     this.missing = missing;
+    this.datasetFile = datasetFile;
   }
 
   /**
@@ -101,7 +106,7 @@ public final class DataSet {
       throw new IllegalArgumentException(
           name + " has " + size() + " samples, but " + newWeights.length + " weights");
     }
-    return new DataSet(this, newWeights, missing);
+    return new DataSet(this, newWeights, missing, datasetFile);
   }
 
   /**
@@ -110,7 +115,20 @@ public final class DataSet {
    * @param imputed positions in {@link #storedRows}
    */
   public DataSet withMissing(BitSet imputed) {
-    return new DataSet(this, weights, imputed.isEmpty() ? null : imputed);
+    return new DataSet(this, weights, imputed.isEmpty() ? null : imputed, datasetFile);
+  }
+
+  /** Returns the same rows with a {@link #datasetFile}. */
+  public DataSet withDatasetFile(Path file) {
+    return new DataSet(this, weights, missing, file);
+  }
+
+  /**
+   * Returns the file from which a Python model takes the samples, by the row numbers among the
+   * features; null if the features are the samples.
+   */
+  public Path datasetFile() {
+    return datasetFile;
   }
 
   /**
@@ -281,7 +299,8 @@ public final class DataSet {
                 chosenTargets);
     return chosen
         .withWeights(weights == null ? null : select(weights, 1, rows))
-        .withMissing(missingOf(rows));
+        .withMissing(missingOf(rows))
+        .withDatasetFile(datasetFile);
   }
 
   private BitSet missingOf(int[] rows) {

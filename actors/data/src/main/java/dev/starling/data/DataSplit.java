@@ -13,6 +13,7 @@ import java.util.Objects;
  *     clients
  * @param setOfRow the set of each sample of a table or LIBSVM file, in the file's order: 0 for
  *     training, 1 for validation and 2 for test; empty for other data. Must not be modified.
+ * @param sourceRows the rows of the source that the training set consists of
  */
 @SuppressWarnings("ArrayRecordComponent") // Splits are never compared.
 public record DataSplit(
@@ -22,7 +23,8 @@ public record DataSplit(
     DataSchema schema,
     List<String> notes,
     Clients clients,
-    byte[] setOfRow) {
+    byte[] setOfRow,
+    SourceRows sourceRows) {
   public DataSplit {
     notes = List.copyOf(notes);
     Objects.requireNonNull(schema, "schema");
@@ -37,7 +39,15 @@ public record DataSplit(
   /** Creates a split without clients. */
   public DataSplit(
       DataSet train, DataSet validation, DataSet test, DataSchema schema, List<String> notes) {
-    this(train, validation, test, schema, notes, Clients.NONE, new byte[0]);
+    this(
+        train,
+        validation,
+        test,
+        schema,
+        notes,
+        Clients.NONE,
+        new byte[0],
+        SourceRows.of(new byte[train.size()]));
   }
 
   /** Creates a split without notes. */
@@ -56,15 +66,20 @@ public record DataSplit(
   }
 
   public DataSplit withNotes(List<String> newNotes) {
-    return new DataSplit(train, validation, test, schema, newNotes, clients, setOfRow);
+    return new DataSplit(train, validation, test, schema, newNotes, clients, setOfRow, sourceRows);
   }
 
   public DataSplit withTrain(DataSet newTrain) {
-    return new DataSplit(newTrain, validation, test, schema, notes, clients, setOfRow);
+    return new DataSplit(newTrain, validation, test, schema, notes, clients, setOfRow, sourceRows);
   }
 
   public DataSplit withHeldOut(DataSet newValidation, DataSet newTest) {
-    return new DataSplit(train, newValidation, newTest, schema, notes, clients, setOfRow);
+    return new DataSplit(
+        train, newValidation, newTest, schema, notes, clients, setOfRow, sourceRows);
+  }
+
+  public DataSplit withSourceRows(SourceRows rows) {
+    return new DataSplit(train, validation, test, schema, notes, clients, setOfRow, rows);
   }
 
   private static void requireAlike(DataSet train, DataSet part) {

@@ -14,6 +14,8 @@ public enum SourceKind {
   LIBSVM("libsvm:"),
   /** A directory of MNIST-style IDX files. */
   IMAGES("idx:"),
+  /** Arrays or a PyTorch {@code Dataset}, as the Python package writes them. */
+  DATASET("dataset:"),
   /** A path without a prefix, whose format is detected from the content. */
   PATH("");
 
@@ -42,6 +44,6 @@ public enum SourceKind {
 
   /** Returns false for built-in and synthetic data. */
   public boolean namesFiles() {
-    return hasRows() || this == IMAGES || this == PATH;
+    return hasRows() || this == IMAGES || this == DATASET || this == PATH;
   }
 }

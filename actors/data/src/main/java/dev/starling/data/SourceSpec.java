@@ -204,7 +204,7 @@ public record SourceSpec(String text, SourceKind kind, String argument, List<Opt
     if (option(option).isEmpty()) {
       return null;
     }
-    Path named = home(option(option));
+    Path named = pathOfUser(option(option));
     Path file = Files.exists(named) ? named : path().resolveSibling(named.getFileName());
     List<String> own = List.of("validation", "test", "sample-weights");
     return new SourceSpec(text, kind, file.toString(), options(name -> !own.contains(name)));
@@ -215,7 +215,8 @@ public record SourceSpec(String text, SourceKind kind, String argument, List<Opt
     return Stream.of("validation", "test", "schema").map(this::beside).filter(Objects::nonNull);
   }
 
-  private static Path home(String path) {
+  /** Returns a path as a user types it, where a leading "~/" is the home directory. */
+  public static Path pathOfUser(String path) {
     return path.startsWith("~/")
         ? pathOf(System.getProperty("user.home") + path.substring(1))
         : pathOf(path);
@@ -240,7 +241,7 @@ public record SourceSpec(String text, SourceKind kind, String argument, List<Opt
       throw new DataException(
           "data '" + text + "' names no file or folder after '" + kind.prefix + "'");
     }
-    return home(argument);
+    return pathOfUser(argument);
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.starling.model;
 import dev.starling.data.DataSet;
 import dev.starling.data.SparseRows;
 import dev.starling.params.ParameterVector;
+import java.nio.file.Path;
 import java.util.Arrays;
 import org.agrona.CloseHelper;
 
@@ -193,6 +194,11 @@ public final class Batch implements AutoCloseable {
               .formatted(capacity, width));
     }
     return ParameterVector.allocate(capacity * width);
+  }
+
+  /** Returns the {@link DataSet#datasetFile} of the rows; null if there is none. */
+  public Path datasetFile() {
+    return source == null ? null : source.datasetFile();
   }
 
   /** Returns the sparse matrix that all rows come from; null if the batch is dense. */

@@ -8,6 +8,7 @@ import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.SparseRows;
 import dev.starling.data.Target;
+import dev.starling.data.partition.PartitionsFile;
 import dev.starling.data.sample.NearDuplicates;
 import dev.starling.data.sample.ResidualVariance;
 import dev.starling.data.sample.StratifiedHoldOut;
@@ -95,6 +96,10 @@ final class DataPreview {
     return settings.checked(Keys.SOURCE.name(), source()::isTable);
   }
 
+  boolean isDataset() {
+    return source().name().kind() == SourceKind.DATASET;
+  }
+
   boolean hasFilesPerClient() {
     return readable(source()::hasClients).orElse(false);
   }
@@ -102,6 +107,10 @@ final class DataPreview {
   /** Returns the number of clients with training samples; empty if there are none. */
   Optional<Integer> clients() {
     return data().map(split -> split.clients().names().size()).filter(count -> count > 0);
+  }
+
+  int learners(PartitionsFile file) {
+    return required(Keys.SPLIT, file::learners);
   }
 
   /** Returns the size of the training set; empty if the data are unreadable. */

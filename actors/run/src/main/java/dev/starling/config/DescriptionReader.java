@@ -6,6 +6,7 @@ import dev.starling.algorithm.async.CompressedPush;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.algorithm.robust.RobustRules;
+import dev.starling.data.SourceKind;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.ControlSettings;
@@ -19,6 +20,7 @@ import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.model.Models;
+import dev.starling.python.PythonCode;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnEvent;
 import dev.starling.run.ChurnPlan;
@@ -116,6 +118,10 @@ final class DescriptionReader {
   /** Parses the model, split and topology early, so that an error can name its file and line. */
   private void requireUsable(RunDescription run) {
     settings.checked("run.model", () -> Models.parse(run.model()));
+    if (run.data().source().kind() == SourceKind.DATASET && !PythonCode.isNamedBy(run.model())) {
+      throw settings.refused(
+          Keys.MODEL.name(), "must be a PyTorch model, since only Python reads a dataset: file");
+    }
     settings.checked("data.split", () -> Partitioners.parse(run.data().split()));
     Topology topology =
         settings.checked(
@@ -137,7 +143,7 @@ final class DescriptionReader {
 
   private RunDescription.Data data() {
     boolean isLocal = settings.get(Keys.PLACEMENT).equals("local");
-    if (isLocal && Partitioners.isByClient(settings.get(Keys.SPLIT))) {
+    if (isLocal && Partitioners.fixesLearners(settings.get(Keys.SPLIT))) {
       throw settings.refused(
           Keys.SPLIT.name(),
           "needs data that every node reads; with data.placement = local, each node already has its own partition");
@@ -149,7 +155,7 @@ final class DescriptionReader {
     }
     return new RunDescription.Data(
         TableKeys.source(settings),
-        settings.get(Keys.SPLIT),
+        FilePaths.absolute(Keys.SPLIT.name(), settings.get(Keys.SPLIT)),
         isLocal ? DataPlacement.LOCAL : DataPlacement.SHARED,
         settings.get(Keys.CLASS_WEIGHTS).equals("balanced"),
         "",

@@ -14,17 +14,18 @@ import java.util.regex.Pattern;
  */
 final class FilePaths {
   private static final Map<String, Pattern> PREFIXES =
-      Map.of(
-          "run.topology", Pattern.compile("((?:directed-)?edges:)(.+)"),
-          "run.model", Pattern.compile("(dl4j:)(.+)"),
-          "run.from", Pattern.compile("()(.+)"),
-          "churn.trace", Pattern.compile("()(.+)"),
-          "data.validation", Pattern.compile("()(.+)"),
-          "data.schema", Pattern.compile("()(.+)"),
-          "data.test", Pattern.compile("()(.+)"),
-          "cluster.tls.key", Pattern.compile("()(.+)"),
-          "cluster.tls.certificate", Pattern.compile("()(.+)"),
-          "cluster.tls.authority", Pattern.compile("()(.+)"));
+      Map.ofEntries(
+          Map.entry("run.topology", Pattern.compile("((?:directed-)?edges:)(.+)")),
+          Map.entry("run.model", Pattern.compile("(dl4j:)(.+)")),
+          Map.entry("run.from", Pattern.compile("()(.+)")),
+          Map.entry("churn.trace", Pattern.compile("()(.+)")),
+          Map.entry("data.split", Pattern.compile("(file:)(.+)")),
+          Map.entry("data.validation", Pattern.compile("()(.+)")),
+          Map.entry("data.schema", Pattern.compile("()(.+)")),
+          Map.entry("data.test", Pattern.compile("()(.+)")),
+          Map.entry("cluster.tls.key", Pattern.compile("()(.+)")),
+          Map.entry("cluster.tls.certificate", Pattern.compile("()(.+)")),
+          Map.entry("cluster.tls.authority", Pattern.compile("()(.+)")));
 
   private FilePaths() {}
 

@@ -9,6 +9,7 @@ import static dev.starling.keys.Keys.STAGES;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.data.partition.Partitioners;
+import dev.starling.data.partition.PartitionsFile;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.model.ModelTraits;
@@ -56,6 +57,10 @@ final class LearnerRules {
   private static Choice<Integer> learners(Inputs in) {
     // Each node with local data needs a learner, and the number of nodes is not yet known.
     boolean isShared = in.is(PLACEMENT, "shared");
+    Optional<PartitionsFile> file = PartitionsFile.of(in.get(SPLIT));
+    if (file.isPresent()) {
+      return Choice.of(in.data().learners(file.get()), "one learner per partition of the file");
+    }
     Optional<Integer> owners =
         isShared && Partitioners.isByClient(in.get(SPLIT))
             ? in.data().clients()

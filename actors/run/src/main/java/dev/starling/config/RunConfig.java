@@ -318,7 +318,7 @@ public final class RunConfig {
             .map(key -> key + " = " + text(key))
             .collect(Collectors.joining(", "));
     files.put(name, run.data().here().files());
-    for (String key : List.of("run.topology", "run.model", "churn.trace")) {
+    for (String key : List.of("run.topology", "run.model", "churn.trace", "data.split")) {
       files.put(key + " = " + text(key), FilePaths.named(key, text(key)).stream().toList());
     }
     if (!run.from().isEmpty()) {

@@ -92,6 +92,9 @@ final class RunRules {
     if (in.is(PLACEMENT, "shared") && in.data().hasFilesPerClient()) {
       return Choice.of("sites", "the source has a table per client");
     }
+    if (in.data().isDataset()) {
+      return Choice.of("iid", "the data come from Python");
+    }
     if (in.data().isTable() || in.get(STAGES) > 1) {
       return Choice.of(
           "iid", in.data().isTable() ? "the data are a table" : "the run has pipeline stages");

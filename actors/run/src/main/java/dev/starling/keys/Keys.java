@@ -40,7 +40,7 @@ public final class Keys {
           .auto(
               "16",
               "with primal-gossip in real time, one per core, as far as each gets 2,500 training rows and the"
-                  + " memory allows; one per site or client; for tabular on node-local data, one per node; else 4 for a table that all nodes read, and 16 for other data; with"
+                  + " memory allows; one per site, client or partition of file:PATH; for tabular on node-local data, one per node; else 4 for a table that all nodes read, and 16 for other data; with"
                   + " run.stages, two replicas of the model");
 
   public static final Key<Long> SEED =
@@ -307,14 +307,14 @@ public final class Keys {
               "Partitioning of the training set among the learners: iid, dirichlet:ALPHA (label skew),"
                   + " shards:K, sorted (by label), ranges (of the first feature), quantity:ALPHA or"
                   + " copies:Q:SPLIT; or one learner per client: by:COLUMN, or sites for a source with files per"
-                  + " client.",
+                  + " client; or file:PATH for your own partitions.",
               "A small ALPHA leaves each learner few classes, which is harder. shards gives each learner K"
                   + " shards of the data sorted by label. quantity draws random samples of different sizes. copies"
                   + " gives each learner its partition under SPLIT and those of the next Q − 1 learners. The"
-                  + " column of by:COLUMN is not a feature.")
+                  + " column of by:COLUMN is not a feature. The file of file:PATH is JSON, with a list of row numbers from 0 per learner.")
           .auto(
               "dirichlet:0.1",
-              "sites for a source with files per client; iid for a table or with run.stages, else"
+              "sites for a source with files per client; iid for a table, for data from Python or with run.stages, else"
                   + " dirichlet:0.1");
 
   public static final Key<String> PLACEMENT =

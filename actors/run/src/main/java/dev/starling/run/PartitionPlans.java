@@ -41,6 +41,10 @@ final class PartitionPlans implements PrivacyPlans {
       throw PrivacySettings.refused(
           "does not go with sample weights, which are normalized by their mean without noise");
     }
+    if (share.partitions().repeatsRows()) {
+      throw PrivacySettings.refused(
+          "does not go with partitions that list a row twice, whose budget would be spent twice");
+    }
     return Optional.of(new PartitionPlans(run, share.partitions()));
   }
 

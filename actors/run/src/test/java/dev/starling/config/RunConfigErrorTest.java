@@ -79,7 +79,7 @@ class RunConfigErrorTest {
         "clock.speeds = [] § clock.speeds must list at least one number, such as [1]",
         "data.split = dirichle § data.split: unknown split 'dirichle' (did you mean dirichlet?);"
             + " known: iid, dirichlet:ALPHA, shards:K, sorted, ranges, quantity:ALPHA,"
-            + " copies:Q:SPLIT, by:COLUMN, sites",
+            + " copies:Q:SPLIT, by:COLUMN, sites, file:PATH",
         "run.topology = stern § run.topology: there is no topology 'stern' (did you mean"
             + " star?); choose complete, ring, random-regular:K, edges:FILE or another that"
             + " 'starling topology' lists",

@@ -9,13 +9,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.stream.IntStream;
 
 /**
  * Partitions the training set among learners. Each sample goes to exactly one learner, unless
- * partitions are replicated, and each learner gets at least one sample. The same data, learner
- * count and seed give the same partitions on every machine.
+ * partitions are replicated or come from a file, and each learner gets at least one sample. The
+ * same data, learner count and seed give the same partitions on every machine.
  */
 public record Partitioner(String spec, Strategy strategy, int copies) {
 
@@ -23,8 +24,8 @@ public record Partitioner(String spec, Strategy strategy, int copies) {
     this(spec, strategy, 1);
   }
 
-  /** Returns the partitioner that gives each client's samples to one learner. */
-  static Partitioner byClient(String spec) {
+  /** Returns a partitioner that draws nothing, because clients or a file give the partitions. */
+  static Partitioner given(String spec) {
     return new Partitioner(
         spec,
         (train, learners, random) -> {
@@ -35,11 +36,16 @@ public record Partitioner(String spec, Strategy strategy, int copies) {
   }
 
   /**
-   * Partitions the training set of {@code data}, by its clients if the split asks for that.
+   * Partitions the training set of {@code data}, by its clients or by a file if the split asks for
+   * that.
    *
    * @throws DataException if there are more learners than samples, or not one learner per client
    */
   public Partitions partition(DataSplit data, int learners, long seed) {
+    Optional<PartitionsFile> file = PartitionsFile.of(spec);
+    if (file.isPresent()) {
+      return file.get().partition(data, learners);
+    }
     Clients clients = data.clients();
     if (!Partitioners.isByClient(spec) || clients.names().isEmpty()) {
       return partition(data.train(), learners, seed);

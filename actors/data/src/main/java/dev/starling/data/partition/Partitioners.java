@@ -20,6 +20,7 @@ import java.util.function.ToDoubleFunction;
  * copies:Q:SPLIT    SPLIT, and each learner also gets the partitions of the next Q − 1 learners
  * by:COLUMN         one learner per value of a column, the natural partition
  * sites             one learner per file, subfolder or LEAF user of the data source
+ * file:PATH         one learner per list of row numbers; see PartitionsFile
  * </pre>
  */
 public final class Partitioners {
@@ -33,7 +34,8 @@ public final class Partitioners {
           "quantity:ALPHA",
           "copies:Q:SPLIT",
           "by:COLUMN",
-          "sites");
+          "sites",
+          "file:PATH");
   private static final List<String> KINDS =
       NAMES.stream().map(name -> name.split(":", 2)[0]).toList();
 
@@ -61,13 +63,18 @@ public final class Partitioners {
       case "quantity" -> new Partitioner(spec, quantitySkew(alpha(spec, argument)));
       case "shards" -> new Partitioner(spec, new ShardPartitioner(shards(spec, argument), true));
       case "copies" -> copies(spec, argument);
-      case "sites" -> Partitioner.byClient(bare(spec, argument));
-      case "by" -> {
+      case "sites" -> Partitioner.given(bare(spec, argument));
+      case "by", "file" -> {
         if (argument.isBlank()) {
           throw new IllegalArgumentException(
-              "split '" + spec + "' needs a column after the colon, such as by:hospital");
+              "split '%s' needs a %s"
+                  .formatted(
+                      spec,
+                      kind.equals("by")
+                          ? "column after the colon, such as by:hospital"
+                          : "path after the colon, such as file:partitions.json"));
         }
-        yield Partitioner.byClient(spec);
+        yield Partitioner.given(spec);
       }
       default ->
           throw new IllegalArgumentException(
@@ -79,6 +86,11 @@ public final class Partitioners {
   /** Returns whether {@code spec} makes one learner per client. */
   public static boolean isByClient(String spec) {
     return spec.equals("sites") || !clientColumn(spec).isEmpty();
+  }
+
+  /** Returns whether {@code spec} takes the partitions, and so their number, as they are given. */
+  public static boolean fixesLearners(String spec) {
+    return isByClient(spec) || spec.startsWith(PartitionsFile.PREFIX);
   }
 
   /** Returns the column of {@code by:COLUMN}; "" for any other split. */
@@ -102,7 +114,7 @@ public final class Partitioners {
   private static Partitioner copies(String spec, String argument) {
     String[] countAndSplit = argument.split(":", 2);
     String needed = "a number of copies and another split, such as copies:2:dirichlet:0.1";
-    boolean hasSplit = countAndSplit.length == 2 && !isByClient(countAndSplit[1]);
+    boolean hasSplit = countAndSplit.length == 2 && !fixesLearners(countAndSplit[1]);
     int copies = (int) positive(spec, hasSplit ? countAndSplit[0] : "", Integer::parseInt, needed);
     return parse(countAndSplit[1]).copied(spec, copies);
   }

@@ -4,6 +4,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.Fnv;
 import dev.starling.data.Target;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -81,6 +82,13 @@ public final class Partitions {
 
   private String localLearners() {
     return rows.length == 0 ? "none" : first + " to " + (first + rows.length - 1);
+  }
+
+  /** Returns whether a sample occurs more than once, in one partition or in several. */
+  public boolean repeatsRows() {
+    BitSet seen = new BitSet();
+    Arrays.stream(rows).flatMapToInt(Arrays::stream).forEach(seen::set);
+    return seen.cardinality() < Arrays.stream(rows).mapToLong(own -> own.length).sum();
   }
 
   /** Returns the mean partition size: m̄ in the pooled objective. */

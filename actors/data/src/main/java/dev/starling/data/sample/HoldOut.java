@@ -42,14 +42,13 @@ public final class HoldOut {
     return marked(size, seed, rank -> rank < share(size, EVALUATION_VALIDATION_SHARE) ? 1 : 2);
   }
 
-  /** Splits {@code size} rows and returns the training rows, then the validation rows. */
-  public static int[][] trainAndValidationRows(String name, int size, long seed) {
+  /** Assigns each of {@code size} samples to a set: 0 for training, 1 for validation. */
+  public static byte[] trainAndValidationParts(String name, int size, long seed) {
     if (size < 2) {
       throw new DataException(
           name + " has 1 training sample; at least 2 are needed to train and validate");
     }
-    byte[] parts = parts(name, size, seed, true, false);
-    return new int[][] {rowsOf(0, parts), rowsOf(1, parts)};
+    return parts(name, size, seed, true, false);
   }
 
   /** Returns the rows of one set in ascending order. */

@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.SampleBlock;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -15,6 +16,11 @@ public interface SampleFile extends SampleBlock.Source {
 
   /** Returns the number of samples, at least 0. */
   int size();
+
+  /** Returns the rows of the file that are no samples, numbered from 0. */
+  default BitSet dropped() {
+    return new BitSet();
+  }
 
   /** Returns the unfitted schema: columns and target, without scales or imputation values. */
   DataSchema schema();

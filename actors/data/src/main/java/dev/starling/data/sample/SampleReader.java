@@ -10,6 +10,7 @@ import dev.starling.data.Parallel;
 import dev.starling.data.RowLayout;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
+import dev.starling.data.SourceRows;
 import dev.starling.data.SparseRows;
 import dev.starling.data.preprocessing.CompactRows;
 import dev.starling.data.preprocessing.MedianImputer;
@@ -158,7 +159,14 @@ public final class SampleReader {
     DataSet validation = reader.part(1, " validation", schema);
     List<String> all = known == null ? withScalingNotes(notes, schema) : List.of();
     return new DataSplit(
-        validation, validation, reader.part(2, " test", schema), schema, all, Clients.NONE, partOf);
+        validation,
+        validation,
+        reader.part(2, " test", schema),
+        schema,
+        all,
+        Clients.NONE,
+        partOf,
+        SourceRows.of(partOf));
   }
 
   /** Reads all samples, encoded according to {@code schema}. */

@@ -21,11 +21,12 @@ public final class SchemaChange {
   public static DataSplit of(DataSplit data, DataSchema schema) {
     requireAlike(data.test(), schema);
     return new DataSplit(
-        changed(data.train(), data.schema(), schema),
-        changed(data.validation(), data.schema(), schema),
-        changed(data.test(), data.schema(), schema),
-        schema,
-        data.notes());
+            changed(data.train(), data.schema(), schema),
+            changed(data.validation(), data.schema(), schema),
+            changed(data.test(), data.schema(), schema),
+            schema,
+            data.notes())
+        .withSourceRows(data.sourceRows());
   }
 
   private static void requireAlike(DataSet data, DataSchema schema) {

@@ -210,7 +210,7 @@ public final class DataSource {
    */
   public List<Path> files() {
     if (!kind().hasRows()) {
-      return kind() == SourceKind.IMAGES ? List.of(path()) : List.of();
+      return kind().namesFiles() ? List.of(path()) : List.of();
     }
     return Stream.concat(Stream.of(this), spec().otherFiles().map(DataSource::new))
         .flatMap(DataSource::ownFiles)

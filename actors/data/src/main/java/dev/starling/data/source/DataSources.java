@@ -36,6 +36,7 @@ import java.util.function.Consumer;
  *                       &amp;categorical=COLUMN,COLUMN &amp;max-categories=N &amp;schema=FILE
  *                       &amp;dates=day-first|month-first &amp;sample-weights=COLUMN &amp;totals=drop|keep
  * libsvm:FILE           ?task=… &amp;classes=K &amp;features=N &amp;encoding=NAME &amp;scale=…
+ * dataset:FILE          arrays or a PyTorch Dataset, from the Python package; see DatasetFile
  * synthetic:linear      ?samples=N &amp;features=N &amp;noise=SD &amp;scale=…
  * synthetic:sine        ?samples=N &amp;noise=SD
  * synthetic:teacher     ?samples=N &amp;noise=SD
@@ -108,6 +109,9 @@ public final class DataSources {
    *     schema, or if the source has another number of samples, which a fingerprint then shows.
    */
   public static DataSplit open(DataSource source, long seed, DataSchema known, byte[] setOfRow) {
+    if (source.kind() == SourceKind.DATASET) {
+      return DatasetFile.open(source.spec(), seed, known);
+    }
     if (known == null) {
       return PREVIEWS.take(source, seed, () -> read(source, seed));
     }
@@ -132,6 +136,9 @@ public final class DataSources {
    * @throws DataException if the source is not a table or LIBSVM file, or does not match the schema
    */
   public static DataSet readAll(DataSource source, DataSchema schema, Consumer<String> warnings) {
+    if (source.kind() == SourceKind.DATASET) {
+      return DatasetFile.readAll(source.spec(), schema);
+    }
     if (!source.kind().hasRows()) {
       throw new DataException(
           "data '" + source.spec() + "' is not a table, but the model was trained on one");
@@ -167,6 +174,7 @@ public final class DataSources {
       case FASHION_MNIST -> FashionMnist.open(seed);
       case SYNTHETIC -> SyntheticData.open(spec, seed);
       case IMAGES -> IdxFolder.open(spec, seed);
+      case DATASET -> DatasetFile.open(spec, seed, null);
       case TABLE, LIBSVM, PATH -> FileSamples.split(source, seed);
     };
   }

@@ -2,6 +2,7 @@ package dev.starling.data.source;
 
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.SourceRows;
 import dev.starling.data.sample.HoldOut;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,10 +26,11 @@ final class Digits {
     DataSet all = read();
     byte[] partOf = HoldOut.parts(NAME, all.size(), seed, true, true);
     return new DataSplit(
-        all.subset(NAME + " train", HoldOut.rowsOf(0, partOf)),
-        all.subset(NAME + " validation", HoldOut.rowsOf(1, partOf)),
-        all.subset(NAME + " test", HoldOut.rowsOf(2, partOf)),
-        IdxFolder.pixels(PIXELS, BRIGHTEST, CLASSES));
+            all.subset(NAME + " train", HoldOut.rowsOf(0, partOf)),
+            all.subset(NAME + " validation", HoldOut.rowsOf(1, partOf)),
+            all.subset(NAME + " test", HoldOut.rowsOf(2, partOf)),
+            IdxFolder.pixels(PIXELS, BRIGHTEST, CLASSES))
+        .withSourceRows(SourceRows.of(partOf));
   }
 
   /** Each line has the pixel counts of one image and then its class, separated by commas. */

@@ -64,10 +64,11 @@ final class FashionMnist {
   /** Adds the class names to Fashion-MNIST images or a subset of them. */
   private static DataSplit named(DataSplit images) {
     return new DataSplit(
-        images.train(),
-        images.validation(),
-        images.test(),
-        new DataSchema(images.schema().columns(), Target.ofClasses("", NAMES)));
+            images.train(),
+            images.validation(),
+            images.test(),
+            new DataSchema(images.schema().columns(), Target.ofClasses("", NAMES)))
+        .withSourceRows(images.sourceRows());
   }
 
   private static List<Path> placesToLook() {

@@ -5,6 +5,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.SourceRows;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.frozen.ReadingVersion;
@@ -314,6 +315,13 @@ final class FileSplit {
       }
     }
     return new DataSplit(
-        data.train(), data.validation(), data.test(), data.schema(), all, clients, parts);
+        data.train(),
+        data.validation(),
+        data.test(),
+        data.schema(),
+        all,
+        clients,
+        parts,
+        SourceRows.of(parts, file.dropped()));
   }
 }

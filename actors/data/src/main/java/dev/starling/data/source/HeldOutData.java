@@ -46,10 +46,11 @@ public final class HeldOutData {
 
   /** Loads the held-out data with a stored split; see {@link DataSources#open}. */
   public static HeldOutData open(DataSource source, long seed, DataSchema known, byte[] setOfRow) {
-    if (source.kind() == SourceKind.SYNTHETIC) {
+    if (source.kind() == SourceKind.SYNTHETIC || source.kind() == SourceKind.DATASET) {
       throw new DataException(
-          "data '%s': synthetic data cannot be the held-out set for node-local data; specify a file or folder"
-              .formatted(source.spec()));
+          "data '%s': %s data cannot be the held-out set for node-local data; specify a file or folder"
+              .formatted(
+                  source.spec(), source.kind() == SourceKind.DATASET ? "Python" : "synthetic"));
     }
     if (source.kind().hasRows()) {
       DataSplit sets = FileSamples.evaluationSets(source, seed, known, setOfRow);

@@ -5,6 +5,7 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.Scale;
+import dev.starling.data.SourceRows;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
 import dev.starling.data.frozen.ReadingVersion;
@@ -89,14 +90,16 @@ final class IdxFolder {
     int known = classes > 0 ? classes : classesOf(name + "/" + TRAIN_LABELS, trainLabels);
     requireLabels(name + "/" + TRAIN_LABELS, trainImages, trainLabels, known);
     requireLabels(name + "/" + TEST_LABELS, testImages, testLabels, known);
-    int[][] rows = HoldOut.trainAndValidationRows(name, trainImages.count(), seed);
+    byte[] parts = HoldOut.trainAndValidationParts(name, trainImages.count(), seed);
     int[] testRows = IntStream.range(0, testImages.count()).toArray();
     try {
       return new DataSplit(
-          dataSet(name + " train", trainImages, trainLabels, rows[0], known),
-          dataSet(name + " validation", trainImages, trainLabels, rows[1], known),
-          dataSet(name + " test", testImages, testLabels, testRows, known),
-          pixels(trainImages.itemLength(), BRIGHTEST, known));
+              dataSet(name + " train", trainImages, trainLabels, HoldOut.rowsOf(0, parts), known),
+              dataSet(
+                  name + " validation", trainImages, trainLabels, HoldOut.rowsOf(1, parts), known),
+              dataSet(name + " test", testImages, testLabels, testRows, known),
+              pixels(trainImages.itemLength(), BRIGHTEST, known))
+          .withSourceRows(SourceRows.of(parts));
     } catch (OutOfMemoryError full) {
       throw trainImages.tooLarge(name, full);
     }

@@ -47,6 +47,9 @@ public final class PredictionInputs {
       // The original message lists the built-in data sets, which are no use as inference input.
       throw new DataException(data.path() + ": there is no such file", unknown);
     }
+    if (source.kind() == SourceKind.DATASET) {
+      return DatasetFile.input(source, schema);
+    }
     if (!source.kind().hasRows()) {
       throw new DataException(
           "'%s' cannot be used as prediction input: specify a table or a LIBSVM file"

@@ -25,7 +25,7 @@ class HoldOutTest {
   void shouldRefuseTooFewSamples() {
     assertThatThrownBy(() -> HoldOut.parts("numbers", 2, 7, true, true))
         .hasMessage("numbers has 2 samples; at least 3 are needed to train, validate and test");
-    assertThatThrownBy(() -> HoldOut.trainAndValidationRows("d", 1, 7))
+    assertThatThrownBy(() -> HoldOut.trainAndValidationParts("d", 1, 7))
         .hasMessage("d has 1 training sample; at least 2 are needed to train and validate");
   }
 }

@@ -160,6 +160,9 @@ public final class EvaluateCommand extends BaseCommand implements Runnable {
                 .withOptions(Map.of("target", target, "header", header, "encoding", encoding));
     EvaluatedModel evaluated =
         EvaluatedModel.find(new EvaluatedModel.Wanted(file, source, model, seed, part));
+    if (wantsImportance && evaluated.samples().datasetFile() != null) {
+      throw new IllegalArgumentException("--importance needs columns, which a dataset: file lacks");
+    }
     evaluated.warnings().forEach(line -> console.note(TextCell.plain(line)));
     printScores(evaluated.model(), evaluated.samples());
     if (stepSize != null) {

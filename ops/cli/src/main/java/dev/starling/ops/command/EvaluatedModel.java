@@ -158,6 +158,9 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
   private static EvaluatedModel ofOtherData(Wanted wanted, RunDescription run, SavedModel model) {
     DataSchema known = model.description().data();
     DataSource source = new DataSource(wanted.data());
+    if (source.name().kind() == SourceKind.DATASET && wanted.part() == null) {
+      return new EvaluatedModel(model, DataSources.readAll(source, known, warning -> {}));
+    }
     boolean isTable = source.isTable();
     ReadingVersion reading = ReadingVersion.of(run.data().source());
     if (isTable) {
