@@ -314,7 +314,7 @@ class SiteOperationTest {
     NodeSettings settings =
         NodeSettings.builder(sites.cluster(), "plain", "127.0.0.1")
             .aeronDirectory(folder)
-            .tls(TlsSettings.in(sites.of("b")))
+            .tls(TlsSettings.of(sites.of("b")))
             .build();
     try (ClusterNode plain =
         ClusterNode.start(

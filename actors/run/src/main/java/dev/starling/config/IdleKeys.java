@@ -140,7 +140,7 @@ final class IdleKeys {
     when(command == EXPERIMENT, keys("bounds."))
         .because("the baselines of an experiment are arms with trial.method");
     when(command == LOCAL, keys("cluster.name", "cluster.host", "cluster.port", "cluster.tls."))
-        .because("the temporary cluster chooses its own name and addresses, and uses no TLS");
+        .because("the temporary cluster chooses its own name, addresses and token");
     when(command == LOCAL, "record.learner")
         .because("only starling train without a cluster records a learner");
     when(command == CLUSTER || command == SITES, "cluster.name").because("use --cluster-name");

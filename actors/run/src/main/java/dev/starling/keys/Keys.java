@@ -1071,8 +1071,7 @@ public final class Keys {
       text("cluster.tls.key", "")
           .help(
               "PEM file of this node's private key: RSA, without a password.",
-              "The three cluster.tls files put the control plane on mutual TLS, and let train"
-                  + " --cluster encrypt models between machines. Set all three or none.");
+              "The three cluster.tls files take the place of the token. Set all three or none.");
 
   public static final Key<String> TLS_CERTIFICATE =
       text("cluster.tls.certificate", "")

@@ -27,6 +27,7 @@ import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunPart;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.cluster.tls.TlsCredential;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.measure.LinkGathering;
 import dev.starling.measure.LinkPart;
@@ -82,22 +83,18 @@ public final class ClusterClient implements AutoCloseable {
   private final String where;
   private final SubmitterFiles files;
   private volatile Runnable onWait = () -> {};
-  private volatile boolean isSealing;
+  private volatile boolean isSealing = true;
 
   /** The latest coordinator of a run that this client follows; null before the first. */
   private volatile ActorRef<CoordinatorMessage> coordinator;
 
   private ClusterClient(
-      ActorSystem<Void> system,
-      ActorRef<CoordinatorMessage> gate,
-      HostPort contact,
-      boolean isSealing) {
+      ActorSystem<Void> system, ActorRef<CoordinatorMessage> gate, HostPort contact) {
     this.system = system;
     this.gate = gate;
     this.contact = contact;
     files = new SubmitterFiles(system, this::reachableNodes);
     where = system.name() + " at " + contact;
-    this.isSealing = isSealing;
   }
 
   /**
@@ -105,13 +102,13 @@ public final class ClusterClient implements AutoCloseable {
    *
    * @param cluster name of the cluster
    * @param node control-plane address of the contact node
-   * @param tls TLS credentials that match the cluster's; empty for plaintext
+   * @param tls certificates that match the cluster's; empty for the user's token
    * @param overrides the user's Akka settings, which take precedence over Starling's
    * @throws NodeException with a one-line message if no node answers or its build differs
    */
   public static ClusterClient connect(
       String cluster, HostPort node, Optional<TlsSettings> tls, Config overrides) {
-    return connect(cluster, node, ClientAddress.ANY, tls, overrides);
+    return connect(cluster, node, ClientAddress.ANY, TlsCredential.orToken(tls), overrides);
   }
 
   /**
@@ -120,11 +117,7 @@ public final class ClusterClient implements AutoCloseable {
    * @param own the address at which the nodes connect back to this client
    */
   public static ClusterClient connect(
-      String cluster,
-      HostPort node,
-      ClientAddress own,
-      Optional<TlsSettings> tls,
-      Config overrides) {
+      String cluster, HostPort node, ClientAddress own, TlsCredential tls, Config overrides) {
     Optional<HostPort> forwarded = own.forwarded();
     own.requireFreePort(node);
     // SLF4J warns if one thread logs while another initializes it, as the caller may after the
@@ -138,8 +131,9 @@ public final class ClusterClient implements AutoCloseable {
                     Behaviors.empty(),
                     cluster,
                     AkkaSettings.forwarded(
-                        AkkaSettings.ofClient(own.boundHost(node), own.port(), tls, overrides),
-                        forwarded)));
+                        AkkaSettings.ofClient(own.boundHost(node), own.port(), overrides),
+                        forwarded),
+                    tls));
     HostPort reached;
     try {
       reached = JoinProbe.require(node, tls, PROBE_MILLIS);
@@ -152,7 +146,7 @@ public final class ClusterClient implements AutoCloseable {
       HostPort known = BuildGreeter.find(system, reached, Build.current(), BuildGreeter.TIMEOUT);
       ActorRef<CoordinatorMessage> gate =
           ActorRefResolver.get(system).resolveActorRef(NodeGate.path(cluster, known));
-      ClusterClient client = new ClusterClient(system, gate, known, tls.isPresent());
+      ClusterClient client = new ClusterClient(system, gate, known);
       client.status();
       return client;
     } catch (RuntimeException fault) {
@@ -289,13 +283,13 @@ public final class ClusterClient implements AutoCloseable {
         null);
   }
 
-  /** Disables frame encryption for runs submitted by this client, even if the cluster uses TLS. */
+  /** Disables frame encryption for runs submitted by this client. */
   public void leaveFramesOpen() {
     isSealing = false;
   }
 
   /**
-   * Submits a run. By default its frames are encrypted if the cluster uses TLS.
+   * Submits a run. By default its frames are encrypted between machines.
    *
    * @param listener receives the run's events on an actor thread
    * @throws NodeException if no coordinator answers

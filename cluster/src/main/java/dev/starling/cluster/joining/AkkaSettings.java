@@ -65,6 +65,10 @@ public final class AkkaSettings {
         .orElse(direct);
   }
 
+  public static Config of(String host, int port, Map<String, Object> own, Config overrides) {
+    return of(host, port, own, Optional.empty(), overrides);
+  }
+
   /**
    * Returns the configuration of an actor system at {@code host} and {@code port}.
    *

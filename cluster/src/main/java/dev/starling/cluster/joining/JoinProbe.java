@@ -17,6 +17,7 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLParameters;
@@ -143,54 +144,60 @@ public final class JoinProbe {
         offer.setApplicationProtocols(new String[] {SiteFoundException.PROTOCOL_NAME});
         socket.setSSLParameters(offer);
         socket.startHandshake();
-        identity.requireNameInCommon(shown.certificate().orElseThrow(), node);
+        requireTrusted(node, credential, shown);
         if (SiteFoundException.PROTOCOL_NAME.equals(socket.getApplicationProtocol())) {
           throw new SiteFoundException(node);
         }
       } catch (SocketTimeoutException slow) {
         throw new NodeException(
-            "the node at %s accepted a connection, but did not complete the TLS handshake in time: try again if it is overloaded, or check that it uses TLS"
+            "the node at %s accepted a connection, but did not complete the TLS handshake in time: try again if it is overloaded, or check the port"
                 .formatted(node),
             slow);
       } catch (IOException fault) {
-        throw new NodeException(tlsProblem(node, credential, shown, fault), fault);
+        if (shown.certificate().isEmpty()) {
+          throw new NodeException(
+              "the node at %s does not use TLS (%s): check the port, upgrade that node, or try again if it is shutting down"
+                  .formatted(node, fault.getMessage()),
+              fault);
+        }
+        requireTrusted(node, credential, shown);
+        throw new NodeException(rejection(node, credential, fault), fault);
       }
     } catch (GeneralSecurityException fault) {
       throw new NodeException("this Java cannot use the certificates: " + fault, fault);
     }
   }
 
-  private static String tlsProblem(
-      String node, TlsCredential credential, ShownCertificate shown, IOException fault)
+  /** Checks the certificate that the node has shown. Waiting cures none of these errors. */
+  private static void requireTrusted(String node, TlsCredential credential, ShownCertificate shown)
       throws CertificateException {
-    if (shown.certificate().isEmpty()) {
-      return "the node at "
-          + node
-          + " does not use TLS ("
-          + fault.getMessage()
-          + "): set cluster.tls.* on that node too";
+    X509Certificate theirs = shown.certificate().orElseThrow();
+    if (!shown.isTrusted()) {
+      throw new NodeException(mismatch(node, credential, Token.isIssuerOf(theirs)), null);
     }
-    boolean hasToken = Token.isIssuerOf(shown.certificate().get());
-    if (credential instanceof Token token) {
-      return hasToken
-          ? ("the node at %s has another token than the one in %s: run 'starling token' where its"
-                  + " cluster was started, and set %s here to what it prints")
+    credential.endpoint().requireNameInCommon(theirs, node);
+  }
+
+  private static String mismatch(String node, TlsCredential own, boolean peerHasToken) {
+    if (own instanceof Token token) {
+      return peerHasToken
+          ? "the node at %s has another token than the one in %s: set %s here to what 'starling token' prints for the user who started that cluster"
               .formatted(node, token.source(), Token.VARIABLE)
           : "the node at " + node + " uses certificates, not a token: pass --tls DIR here too";
     }
-    if (hasToken) {
-      return "the node at %s uses a token, not certificates: leave out the certificate here and set %s, or give that node a certificate too"
-          .formatted(node, Token.VARIABLE);
+    return peerHasToken
+        ? "the node at %s uses a token, not certificates: leave out the certificate here and set %s, or give that node a certificate too"
+            .formatted(node, Token.VARIABLE)
+        : "the certificate of the node at %s is not signed by an authority in cluster.tls.authority, or is outside its validity period: add its authority to that file, or renew it"
+            .formatted(node);
+  }
+
+  private static String rejection(String node, TlsCredential credential, IOException fault) {
+    if (credential instanceof Token) {
+      return "the node at %s has the same token, but broke off the handshake (%s): try again"
+          .formatted(node, fault.getMessage());
     }
-    TlsEndpoint identity = credential.endpoint();
-    if (!shown.isTrusted()) {
-      return "the certificate of the node at "
-          + node
-          + " is not signed by an authority in cluster.tls.authority, or is outside its"
-          + " validity period: add its authority to that file, or renew it";
-    }
-    identity.requireNameInCommon(shown.certificate().get(), node);
-    if (identity.subject().filter(Subject::isSubmitter).isPresent()) {
+    if (credential.endpoint().subject().filter(Subject::isSubmitter).isPresent()) {
       return "the node at "
           + node
           + " rejected this submitter's certificate: a member of a group accepts no submitter, so"

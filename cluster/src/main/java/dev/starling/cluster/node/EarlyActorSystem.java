@@ -32,7 +32,10 @@ public final class EarlyActorSystem implements AutoCloseable {
     ControlPort.require(settings.host(), settings.port());
     Behavior<Object> guardian = Behaviors.receiveMessage(next -> (Behavior<Object>) next);
     return AkkaSettings.start(
-        guardian.narrow(), settings.cluster(), NodeStart.akkaSettings(settings, false, lanesKey));
+        guardian.narrow(),
+        settings.cluster(),
+        NodeStart.akkaSettings(settings, false, lanesKey),
+        settings.tls());
   }
 
   String lanesKey() {

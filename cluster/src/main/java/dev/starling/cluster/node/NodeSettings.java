@@ -11,7 +11,8 @@ import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.files.DataCache;
 import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.membership.OnSplit;
-import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.cluster.tls.TlsCredential;
+import dev.starling.cluster.tls.Token;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ import java.util.concurrent.CompletionStage;
  * @param lateSeed in place of {@code joins}, a member of the same build whose address becomes known
  *     while this node starts
  * @param onSplit the policy for a network partition
- * @param tls TLS credentials of the control plane; empty for plaintext
+ * @param tls the certificate or the token of the control plane; null for the user's token
  * @param overrides the user's Akka settings, which take precedence over Starling's
  * @param redactsErrors whether exception messages, which may quote the node's files, stay in its
  *     own log; other machines then get the kind of problem and a reference into that log
@@ -75,7 +76,7 @@ public record NodeSettings(
     boolean awaitsSeeds,
     Optional<CompletionStage<HostPort>> lateSeed,
     OnSplit onSplit,
-    Optional<TlsSettings> tls,
+    TlsCredential tls,
     Config overrides,
     boolean redactsErrors,
     Optional<AdvertisedAddress> advertised,
@@ -101,11 +102,12 @@ public record NodeSettings(
     }
     data.ifPresent(NodeSettings::requireFolder);
     joins = List.copyOf(joins);
+    tls = tls == null ? Token.ofUser() : tls;
   }
 
   /**
    * Returns a builder for a long-running node that redacts its errors. The node has one lane, free
-   * ports, and no seed nodes, local data or TLS.
+   * ports, the user's token, and no seed nodes or local data.
    */
   public static NodeSettingsBuilder builder(String cluster, String name, String host) {
     return NodeSettingsBuilder.builder()
@@ -122,15 +124,17 @@ public record NodeSettings(
         .joins(List.of())
         .lateSeed(Optional.empty())
         .onSplit(OnSplit.STOP)
-        .tls(Optional.empty())
         .overrides(ConfigFactory.empty())
         .redactsErrors(true)
         .advertised(Optional.empty());
   }
 
-  /** Returns a builder for the only node of one run, whose user gets full errors. */
+  /** Returns a builder for the only node of one run, with full errors and a token of its own. */
   public static NodeSettingsBuilder singleNode(String cluster, String host) {
-    return builder(cluster, NodeName.ALONE, host).standing(false).redactsErrors(false);
+    return builder(cluster, NodeName.ALONE, host)
+        .standing(false)
+        .redactsErrors(false)
+        .tls(Token.random());
   }
 
   /** Returns whether the node is in its own seed list, or may be once DNS has caught up. */

@@ -96,7 +96,10 @@ final class NodeStart {
 
   ActorSystem<Void> createSystem(String lanesKey) {
     return AkkaSettings.start(
-        guardian(), settings.cluster(), akkaSettings(settings, mayBeListed, lanesKey));
+        guardian(),
+        settings.cluster(),
+        akkaSettings(settings, mayBeListed, lanesKey),
+        settings.tls());
   }
 
   ActorSystem<Void> adopt(EarlyActorSystem early) {
@@ -138,8 +141,7 @@ final class NodeStart {
       own.put("akka.cluster.singleton-proxy.singleton-identification-interval", "20ms");
     }
     return AkkaSettings.forwarded(
-        AkkaSettings.of(
-            settings.host(), settings.port(), own, settings.tls(), settings.overrides()),
+        AkkaSettings.of(settings.host(), settings.port(), own, settings.overrides()),
         settings.advertised().map(AdvertisedAddress::control));
   }
 

@@ -7,6 +7,7 @@ import akka.cluster.typed.Cluster;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeException;
+import dev.starling.cluster.client.ClientAddress;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.membership.Membership;
@@ -135,7 +136,8 @@ final class OtherParts {
     if (PortAnswer.of(node) != PortAnswer.ACCEPTS) {
       throw new NodeException("no node is listening at " + node, null);
     }
-    return ClusterClient.connect(settings.cluster(), node, settings.tls(), settings.overrides());
+    return ClusterClient.connect(
+        settings.cluster(), node, ClientAddress.ANY, settings.tls(), settings.overrides());
   }
 
   private static Set<String> addresses(

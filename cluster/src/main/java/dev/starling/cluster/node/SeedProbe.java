@@ -9,7 +9,7 @@ import dev.starling.cluster.joining.BuildGreeter;
 import dev.starling.cluster.joining.JoinProbe;
 import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.membership.PortAnswer;
-import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.cluster.tls.TlsCredential;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ final class SeedProbe {
 
   private final ActorSystem<?> system;
   private final HostPort self;
-  private final Optional<TlsSettings> tls;
+  private final TlsCredential tls;
   private final Duration timeout;
   private final Executor blocking;
   private final Map<HostPort, Found> cache = new ConcurrentHashMap<>();
@@ -43,7 +43,7 @@ final class SeedProbe {
    * @param self canonical address of the local node
    * @param timeout for a node that accepts connections to report its build
    */
-  SeedProbe(ActorSystem<?> system, HostPort self, Optional<TlsSettings> tls, Duration timeout) {
+  SeedProbe(ActorSystem<?> system, HostPort self, TlsCredential tls, Duration timeout) {
     this.self = self;
     this.system = system;
     this.tls = tls;

@@ -24,7 +24,7 @@ import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.messages.ProbeMessage;
 import dev.starling.cluster.messages.ProbeMessage.Result;
 import dev.starling.cluster.messages.ProbeMessage.Ticket;
-import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.cluster.tls.TlsCredential;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ public final class PeerProber implements AutoCloseable {
       int mtuBytes,
       TransportChoice transport,
       Path driverParent,
-      Optional<TlsSettings> tls) {}
+      TlsCredential tls) {}
 
   /**
    * A node with which the control plane works in both directions.
@@ -113,16 +113,14 @@ public final class PeerProber implements AutoCloseable {
     probe = LinkProbe.withOwnDriver(settings.driverParent(), local, clock);
     try {
       system =
-          ActorSystem.create(
+          AkkaSettings.start(
               Behaviors.empty(),
               settings.cluster(),
               AkkaSettings.forwarded(
                   AkkaSettings.ofClient(
-                      settings.control().host(),
-                      settings.control().port(),
-                      settings.tls(),
-                      ConfigFactory.empty()),
-                  Optional.of(outside.control())));
+                      settings.control().host(), settings.control().port(), ConfigFactory.empty()),
+                  Optional.of(outside.control())),
+              settings.tls());
     } catch (RuntimeException fault) {
       probe.close();
       throw fault;

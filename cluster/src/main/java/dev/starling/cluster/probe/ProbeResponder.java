@@ -27,10 +27,10 @@ import org.slf4j.LoggerFactory;
  * The actor that takes a node's side in the tests of the data plane of {@code starling doctor
  * --join}.
  *
- * <p>Requests arrive over the control plane, so they need a certificate if the node has one. No
- * request names a host. The node sends a random ticket to the requester's address, and sends a
- * probe only to the address whose ticket is presented: a return-routability check, like a SYN
- * cookie. A requester therefore cannot direct a probe at a third party.
+ * <p>Requests arrive over the control plane, so they need the token or a certificate. No request
+ * names a host. The node sends a random ticket to the requester's address, and sends a probe only
+ * to the address whose ticket is presented: a return-routability check, like a SYN cookie. A
+ * requester therefore cannot direct a probe at a third party.
  */
 public final class ProbeResponder {
   public static final String NAME = "probes";

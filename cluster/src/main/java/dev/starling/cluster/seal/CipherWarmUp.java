@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * whatever their size. With frames of 64 KB, the first model would pass 35 times slower. The frames
  * have a key of their own and are sent nowhere.
  */
-final class CipherWarmUp {
+public final class CipherWarmUp {
   /**
    * Three times the calls after which HotSpot queues a method for C2 by default. The number also
    * suffices under the launcher's higher thresholds, because loop iterations count too.
@@ -33,7 +33,7 @@ final class CipherWarmUp {
   private CipherWarmUp() {}
 
   /** Starts the warm-up on a daemon thread, once per JVM. */
-  static void start() {
+  public static void start() {
     if (!HAS_STARTED.getAndSet(true)) {
       Daemons.start("cipher-warm-up", CipherWarmUp::run);
     }

@@ -20,9 +20,6 @@ public final class RunSeal {
   public RunSeal(RunSecret secret, long run) {
     this.secret = secret;
     this.run = run;
-    if (isOn()) {
-      CipherWarmUp.start();
-    }
   }
 
   /** Returns whether frames between machines are encrypted. */
@@ -52,6 +49,8 @@ public final class RunSeal {
    * @param maxBytes maximum length of a claim on the publication
    */
   public FrameSealer newSealer(int stream, int session, int maxBytes) {
+    // Not earlier, because a run within one machine seals nothing.
+    CipherWarmUp.start();
     return new FrameSealer(
         this, firstSender + senders.getAndIncrement(), stream, session, maxBytes);
   }

@@ -6,8 +6,9 @@ import java.util.Optional;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * A trust manager that records the server's certificate, even if the handshake then fails. Used by
- * one thread.
+ * A trust manager for probes, which send no data. It records the server's certificate, and lets the
+ * handshake go on even with an untrusted one, so that the server sees and logs the mismatch too.
+ * The caller must check {@link #isTrusted}. Used by one thread.
  */
 public final class ShownCertificate implements X509TrustManager {
   private final X509TrustManager delegate;
@@ -29,11 +30,14 @@ public final class ShownCertificate implements X509TrustManager {
   }
 
   @Override
-  public void checkServerTrusted(X509Certificate[] chain, String method)
-      throws CertificateException {
+  public void checkServerTrusted(X509Certificate[] chain, String method) {
     shown = chain[0];
-    delegate.checkServerTrusted(chain, method);
-    trusted = true;
+    try {
+      delegate.checkServerTrusted(chain, method);
+      trusted = true;
+    } catch (CertificateException untrusted) {
+      trusted = false;
+    }
   }
 
   @Override

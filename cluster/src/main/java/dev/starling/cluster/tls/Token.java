@@ -39,7 +39,7 @@ public final class Token implements TlsCredential {
   public static Token random() {
     byte[] secret = new byte[BYTES];
     new SecureRandom().nextBytes(secret);
-    return new Token(secret, "this process");
+    return new Token(secret, "this process's memory");
   }
 
   /**
@@ -157,13 +157,13 @@ public final class Token implements TlsCredential {
   @Override
   public synchronized TlsEndpoint endpoint() {
     if (identity == null) {
-      identity = new TokenIdentity(secret);
+      identity = new TokenIdentity(secret, source);
     }
     return identity;
   }
 
   @Override
   public String toString() {
-    return "the token of " + source;
+    return "the token in " + source;
   }
 }

@@ -15,12 +15,16 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.X509TrustManager;
 import javax.security.auth.x500.X500Principal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The TLS keys of a process that holds a {@link Token}.
@@ -29,12 +33,14 @@ import javax.security.auth.x500.X500Principal;
  * certificate carries HMAC-SHA256(token, public key). Only a holder of the token can compute or
  * verify that value, and the handshake proves possession of the private key. So the token acts as a
  * CA without being sent, and no clock matters. A derived RSA authority would cost every process a
- * search for primes, and Bouncy Castle's start. Immutable.
+ * search for primes, and Bouncy Castle's start. Thread-safe.
  */
 final class TokenIdentity extends TlsEndpoint implements X509TrustManager {
   static final X500Principal SUBJECT = new X500Principal("CN=starling token");
 
+  private static final Logger LOG = LoggerFactory.getLogger(Token.class);
   private static final String MAC = "HmacSHA256";
+  private static final int MAX_REFUSED = 100;
 
   // The tags of DER (ITU-T X.690).
   private static final int INTEGER = 0x02;
@@ -48,8 +54,11 @@ final class TokenIdentity extends TlsEndpoint implements X509TrustManager {
   private final SecretKeySpec secret;
   private final PrivateKey key;
   private final X509Certificate certificate;
+  private final String source;
+  private final Set<PublicKey> refused = new HashSet<>();
 
-  TokenIdentity(byte[] token) {
+  TokenIdentity(byte[] token, String source) {
+    this.source = source;
     secret = new SecretKeySpec(token, MAC);
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
@@ -125,6 +134,31 @@ final class TokenIdentity extends TlsEndpoint implements X509TrustManager {
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String method)
       throws CertificateException {
+    try {
+      checkServerTrusted(chain, method);
+    } catch (CertificateException stranger) {
+      logRefusal(chain[0]);
+      throw stranger;
+    }
+  }
+
+  /** Logs once for each key, and so for each process. Akka does not pass on the peer's address. */
+  private synchronized void logRefusal(X509Certificate peer) {
+    if (refused.size() == MAX_REFUSED) {
+      refused.clear();
+    }
+    if (refused.add(peer.getPublicKey())) {
+      LOG.warn(
+          "refused a peer that has {}: if it should have access, give it the token in {} as {}",
+          Token.isIssuerOf(peer) ? "another token" : "a certificate instead of a token",
+          source,
+          Token.VARIABLE);
+    }
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String method)
+      throws CertificateException {
     byte[] expected;
     try {
       expected = mac(chain[0].getPublicKey());
@@ -134,12 +168,6 @@ final class TokenIdentity extends TlsEndpoint implements X509TrustManager {
     if (!MessageDigest.isEqual(expected, chain[0].getSignature())) {
       throw new CertificateException("the peer does not have this process's token");
     }
-  }
-
-  @Override
-  public void checkServerTrusted(X509Certificate[] chain, String method)
-      throws CertificateException {
-    checkClientTrusted(chain, method);
   }
 
   @Override

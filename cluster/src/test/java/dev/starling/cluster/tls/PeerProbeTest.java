@@ -45,7 +45,7 @@ class PeerProbeTest {
   void shouldProbeOnlyWithTheHolderOfACertificate() throws Exception {
     CertificatesForTests certificates =
         CertificatesForTests.in(folder).authority("ours").authority("theirs");
-    Optional<TlsSettings> ours = Optional.of(certificates.node("member", "ours", "starling"));
+    TlsSettings ours = certificates.node("member", "ours", "starling");
     TlsSettings foreign = certificates.node("stranger", "theirs", "starling");
     TlsSettings stranger =
         new TlsSettings(
@@ -67,9 +67,8 @@ class PeerProbeTest {
               .containsExactly(true, false);
         }
       }
-      // Last, because a node whose TLS code is cold may stay silent like a plaintext node.
-      assertRefused(address, Optional.empty(), "uses TLS");
-      assertRefused(address, Optional.of(stranger), "rejected this node's certificate");
+      assertRefused(address, Token.random(), "uses certificates, not a token");
+      assertRefused(address, stranger, "rejected this node's certificate");
     }
   }
 
@@ -80,7 +79,7 @@ class PeerProbeTest {
         ActorSystem.create(
             ProbeResponder.create(route, folder.toString(), SystemNanoClock.INSTANCE),
             CLUSTER,
-            AkkaSettings.ofClient(HERE, 0, Optional.empty(), ConfigFactory.empty()));
+            AkkaSettings.ofClient(HERE, 0, ConfigFactory.empty()));
     try {
       long issued =
           PeerProbeTest.<ProbeMessage.Ticket>ask(responder, ProbeMessage.GetTicket::new).number();
@@ -111,8 +110,7 @@ class PeerProbeTest {
         .join();
   }
 
-  private void assertRefused(HostPort node, Optional<TlsSettings> tls, String reason)
-      throws IOException {
+  private void assertRefused(HostPort node, TlsCredential tls, String reason) throws IOException {
     try (PeerProber prober = prober(tls)) {
       assertThatExceptionOfType(NodeException.class)
           .isThrownBy(() -> prober.connect(node))
@@ -120,11 +118,11 @@ class PeerProbeTest {
     }
   }
 
-  private static NodeSettings node(Optional<TlsSettings> tls) {
+  private static NodeSettings node(TlsCredential tls) {
     return NodeSettings.builder(CLUSTER, "n1", HERE).mtu(1216).tls(tls).build();
   }
 
-  private PeerProber prober(Optional<TlsSettings> tls) throws IOException {
+  private PeerProber prober(TlsCredential tls) throws IOException {
     int port;
     try (ServerSocket free = new ServerSocket(0)) {
       port = free.getLocalPort();

@@ -69,7 +69,8 @@ public record NodeOptions(
   /**
    * Returns options for a node of a multi-machine cluster. The node starts the media driver as a
    * separate process with the program's class path, so start the program with {@code java -cp}, not
-   * inside Maven or from a jar of nested jars. Such a node does not support certificates.
+   * inside Maven or from a jar of nested jars. All nodes need the same token, which they find as
+   * {@code starling node} does. Such a node does not support certificates.
    *
    * @param host address of this machine
    * @param nodes all nodes of the cluster, in the format of {@link #joins}

@@ -3,6 +3,7 @@ package dev.starling.ops;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import dev.starling.cluster.HostPort;
+import dev.starling.cluster.client.ClientAddress;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -87,7 +87,8 @@ public final class ArchiveWarmUp {
       ClusterClient.connect(
               settings.cluster(),
               HostPort.parse(node.address(), 0),
-              Optional.empty(),
+              ClientAddress.ANY,
+              settings.tls(),
               ConfigFactory.empty())
           .close();
     }

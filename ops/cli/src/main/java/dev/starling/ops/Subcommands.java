@@ -23,6 +23,7 @@ import dev.starling.ops.command.SchemaCommand;
 import dev.starling.ops.command.SimulateCommand;
 import dev.starling.ops.command.StatusCommand;
 import dev.starling.ops.command.StopCommand;
+import dev.starling.ops.command.TokenCommand;
 import dev.starling.ops.command.TopologyCommand;
 import dev.starling.ops.command.TrainCommand;
 import dev.starling.ops.command.TrainingCommand;
@@ -49,7 +50,7 @@ final class Subcommands {
    * The commands of the Python wheel. They run without the libraries of the others, which must stay
    * stubs even if an argument is spelled like one of them.
    */
-  static final Set<String> STANDALONE = Set.of("member", "status", "certificate");
+  static final Set<String> STANDALONE = Set.of("member", "status", "token", "certificate");
 
   /** Prefix of an argument file, which has not been read yet and may name any command. */
   private static final String WORDS_OF_FILE = "@";
@@ -73,6 +74,7 @@ final class Subcommands {
             new Subcommand(StopCommand.class, () -> new StopCommand()),
             new Subcommand(FetchCommand.class, () -> new FetchCommand()),
             new Subcommand(ApproveCommand.class, () -> new ApproveCommand()),
+            new Subcommand(TokenCommand.class, () -> new TokenCommand()),
             new Subcommand(CertificateCommand.class, () -> new CertificateCommand()),
             new Subcommand(ReplayCommand.class, () -> new ReplayCommand()),
             new Subcommand(RunsCommand.class, () -> new RunsCommand()),

@@ -13,6 +13,7 @@ import dev.starling.cluster.aeron.UdpMtu;
 import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.probe.PeerProber;
+import dev.starling.cluster.tls.TlsCredential;
 import dev.starling.ops.doctor.Finding;
 import dev.starling.ops.doctor.Finding.Level;
 import dev.starling.ops.doctor.MachineReader;
@@ -171,7 +172,7 @@ public final class DoctorCommand extends BaseCommand implements Callable<Integer
             transport.mtuBytes().orElseGet(() -> UdpMtu.ofInterface(control.host())),
             planned.transport(),
             planned.driverParent(),
-            tls.settings()),
+            TlsCredential.orToken(tls.settings())),
         listed.stream().filter(entry -> !SeedList.DNS.isSelf(entry, self)).toList());
   }
 

@@ -17,6 +17,7 @@ import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.site.Credentials;
 import dev.starling.cluster.site.SiteNode;
+import dev.starling.cluster.tls.TlsCredential;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.config.IdleKey;
 import dev.starling.keys.Keys;
@@ -65,6 +66,8 @@ import picocli.CommandLine.Option;
           + " start the first node without --join to form the cluster, and let each other"
           + " node join through any member. Then submit runs with 'starling train --cluster"
           + " HOST:PORT' from any machine that the nodes can reach.",
+      "",
+      "Without certificates, all nodes and submitters need one token; see 'starling token'. In a terminal, a node prints the commands that pass it to another machine.",
       ""
     },
     abbreviateSynopsis = true,
@@ -356,7 +359,7 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
           .number();
     }
     try (ClusterPage page = ClusterPage.open(web.address().get(), settings.cluster())) {
-      settings.tls().ifPresent(page::exportExpiryOf);
+      settings.tls().certificates().ifPresent(page::exportExpiryOf);
       console.println("starling: watch it at " + page.url());
       return new LongRunningNode(
               settings,
@@ -479,7 +482,7 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
         .transport(transport.choice())
         .joins(seeds(host, found))
         .onSplit(onSplit)
-        .tls(tls.settings())
+        .tls(TlsCredential.orToken(tls.settings()))
         .redactsErrors(!fullErrors)
         .advertised(advertised())
         .build();

@@ -14,6 +14,7 @@ import dev.starling.cluster.node.EarlyActorSystem;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.site.Credentials;
 import dev.starling.cluster.site.Party;
+import dev.starling.cluster.tls.TlsCredential;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.config.Hardware;
 import dev.starling.config.RunCommand;
@@ -132,9 +133,7 @@ public final class TrainCommand extends TrainingCommand {
         names = "--seal",
         paramLabel = "on|off",
         description =
-            "Authenticated encryption of models sent between machines. Default: on if"
-                + " the cluster uses TLS certificates. off is faster; use it only on a"
-                + " trusted network.")
+            "Authenticated encryption of models sent between machines. Default: on. With off, which is faster, anyone on the network can read and inject models.")
     private Seal seal;
 
     @Option(
@@ -155,12 +154,6 @@ public final class TrainCommand extends TrainingCommand {
     }
 
     ClusterClient connect(RunConfig config) {
-      Optional<TlsSettings> identity = identity(config);
-      if (seal == Seal.ON && identity.isEmpty()) {
-        throw new IllegalArgumentException(
-            "--seal on needs a cluster with TLS certificates: specify --tls-key,"
-                + " --tls-certificate and --tls-authority");
-      }
       // The default of cluster.host, the loopback address, is of no use to another machine.
       ClientAddress own =
           new ClientAddress(
@@ -168,7 +161,11 @@ public final class TrainCommand extends TrainingCommand {
               config.clusterPort());
       ClusterClient client =
           ClusterClient.connect(
-              name, HostPort.parse(node, NodePorts.DEFAULT_CONTROL), own, identity, config.akka());
+              name,
+              HostPort.parse(node, NodePorts.DEFAULT_CONTROL),
+              own,
+              TlsCredential.orToken(identity(config)),
+              config.akka());
       if (seal == Seal.OFF) {
         client.leaveFramesOpen();
       }

@@ -7,7 +7,9 @@ import dev.starling.cluster.NodeException;
 import dev.starling.cluster.aeron.SharedDriver;
 import dev.starling.cluster.aeron.TransportBudget;
 import dev.starling.cluster.aeron.UdpMtu;
+import dev.starling.cluster.client.ClientAddress;
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.tls.Token;
 import dev.starling.config.Hardware;
 import dev.starling.ops.nodes.LaneCount;
 import dev.starling.platform.Daemons;
@@ -39,6 +41,7 @@ public final class LocalCluster implements AutoCloseable {
   private static final Duration REGISTRATION_TIMEOUT = Duration.ofMinutes(2);
 
   private final String name;
+  private final Token token = Token.random();
   private final SharedDriver driver;
   private final CompletableFuture<Void> driverStart;
   private final List<LocalJvm> jvms = new ArrayList<>();
@@ -190,7 +193,8 @@ public final class LocalCluster implements AutoCloseable {
           timelines.add(part);
           arguments.addAll(List.of("--timeline", part.toString()));
         });
-    LocalJvm jvm = LocalJvm.launch(node, plan.heapBytes(), arguments, logs.resolve(node + ".log"));
+    LocalJvm jvm =
+        LocalJvm.launch(node, plan.heapBytes(), arguments, token, logs.resolve(node + ".log"));
     jvms.add(jvm);
     jvm.whenExited().thenAccept(line -> firstExit.complete(new NodeException(line, null)));
     firstExit.thenAccept(jvm::abandon);
@@ -204,7 +208,7 @@ public final class LocalCluster implements AutoCloseable {
   public ClusterClient connect() {
     ClusterClient client = null;
     try {
-      client = ClusterClient.connect(name, first, Optional.empty(), ConfigFactory.empty());
+      client = ClusterClient.connect(name, first, ClientAddress.ANY, token, ConfigFactory.empty());
       jvms.forEach(LocalJvm::awaitReady);
       client.awaitNodes(jvms.size(), REGISTRATION_TIMEOUT, this::requireAllAlive);
       return client;

@@ -2,6 +2,8 @@ package dev.starling.ops.local;
 
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
+import dev.starling.cluster.tls.Token;
+import dev.starling.ops.terminal.Console;
 import dev.starling.platform.Daemons;
 import dev.starling.platform.Platform;
 import java.io.BufferedReader;
@@ -42,11 +44,14 @@ public final class LocalJvm {
    *
    * @param arguments command-line arguments for {@code starling}
    */
-  static LocalJvm launch(String name, long heapBytes, List<String> arguments, Path log) {
+  static LocalJvm launch(
+      String name, long heapBytes, List<String> arguments, Token token, Path log) {
     List<String> command = new ArrayList<>();
     command.add(Platform.javaCommand());
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(flag -> !flag.startsWith("-Xmx") && !flag.startsWith("-agentlib"))
+        // The child writes to a log, which must not get the token as a terminal would.
+        .filter(flag -> !flag.startsWith("-D" + Console.WIDTH_PROPERTY))
         .forEach(command::add);
     command.add("-Xmx" + (heapBytes >> 20) + "m");
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
@@ -54,7 +59,9 @@ public final class LocalJvm {
     command.addAll(arguments);
     try {
       PrintStream into = new PrintStream(Files.newOutputStream(log), true, StandardCharsets.UTF_8);
-      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+      ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+      builder.environment().put(Token.VARIABLE, token.reveal());
+      Process process = builder.start();
       LocalJvm jvm = new LocalJvm(name, process, log);
       Daemons.start(name + "-log", () -> jvm.copyOutput(into));
       return jvm;

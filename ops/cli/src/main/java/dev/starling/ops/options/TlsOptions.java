@@ -26,7 +26,8 @@ public final class TlsOptions {
     @Option(
         names = "--tls-key",
         paramLabel = "FILE",
-        description = "Private key of this process (PEM). Enables mutual TLS on the control plane.")
+        description =
+            "Private key of this process (PEM). The certificate takes the place of the token.")
     private Path key;
 
     @Option(

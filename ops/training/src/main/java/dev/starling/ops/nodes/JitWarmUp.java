@@ -1,5 +1,6 @@
 package dev.starling.ops.nodes;
 
+import dev.starling.cluster.seal.CipherWarmUp;
 import dev.starling.config.RunConfig;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -15,7 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Simulates a short run when a node starts, so that the JIT compiler has compiled the loops over a
- * model. Otherwise the compiler shares the cores with the first seconds of the node's first run.
+ * model, and the cipher. Otherwise the compiler shares the cores with the first seconds of the
+ * node's first run.
  */
 public final class JitWarmUp {
   private static final Logger LOG = LoggerFactory.getLogger(JitWarmUp.class);
@@ -52,6 +54,7 @@ public final class JitWarmUp {
     if (!ManagementFactory.getRuntimeMXBean()
         .getInputArguments()
         .contains("-XX:TieredStopAtLevel=1")) {
+      CipherWarmUp.start();
       try {
         simulate();
       } catch (RuntimeException | LinkageError fault) {

@@ -8,12 +8,11 @@ import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.membership.NodeEnd;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
-import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.cluster.tls.Token;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.terminal.Console;
-import dev.starling.ops.terminal.ShellWord;
 import dev.starling.run.InputLogs;
 import dev.starling.timeline.Timeline;
 import java.util.HashSet;
@@ -173,26 +172,32 @@ public final class LongRunningNode {
                 String.join(" and ", node.dataAddresses()),
                 settings.lanes(),
                 settings.lanes() == 1 ? "lane" : "lanes"));
-    say("add nodes with: starling node --join " + node.address() + nameOption());
-    say(
-        "submit a run with: starling train --cluster "
-            + node.address()
-            + nameOption()
-            + settings.tls().map(LongRunningNode::options).orElse(""));
+    tellCommands(node.address() + nameOption());
+  }
+
+  /** Prints the commands for other machines. Only a terminal gets the token; a log does not. */
+  private void tellCommands(String target) {
+    boolean showsToken = console.isTerminal() && console.isOneFile();
+    String prefix = "";
+    String suffix = "";
+    if (settings.tls() instanceof Token token) {
+      // Unlike an option, an assignment does not appear in the list of processes.
+      prefix = Token.VARIABLE + "=" + (showsToken ? token.reveal() : "TOKEN") + " ";
+      if (!showsToken) {
+        say("TOKEN stands for the token in " + token.source() + ", which 'starling token' prints");
+      }
+    } else {
+      suffix = " --tls DIR";
+      say("DIR stands for that machine's or person's own certificate; see 'starling certificate'");
+    }
+    say("add nodes with: " + prefix + "starling node --join " + target + suffix);
+    say("submit a run with: " + prefix + "starling train --cluster " + target + suffix);
   }
 
   private String nameOption() {
     return settings.cluster().equals(NodeSettings.DEFAULT_CLUSTER)
         ? ""
         : " --cluster-name " + settings.cluster();
-  }
-
-  private static String options(TlsSettings tls) {
-    return " --tls-key %s --tls-certificate %s --tls-authority %s"
-        .formatted(
-            ShellWord.of(tls.key().toString()),
-            ShellWord.of(tls.certificate().toString()),
-            ShellWord.of(tls.authority().toString()));
   }
 
   /** Prints a line only once, however many retries repeat it. */

@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
  */
 public record Console(
     PrintStream result, PrintStream people, int width, boolean hasColours, boolean isOneFile) {
-  private static final String WIDTH_PROPERTY = "starling.terminal.width";
+  public static final String WIDTH_PROPERTY = "starling.terminal.width";
   private static final String RED = "\u001b[31m";
   private static final String DEFAULT_COLOUR = "\u001b[39m";
 

@@ -1,6 +1,5 @@
 package dev.starling.ops.training;
 
-import com.typesafe.config.Config;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunEvent;
@@ -8,6 +7,8 @@ import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.EarlyActorSystem;
 import dev.starling.cluster.node.NodeSettings;
+import dev.starling.cluster.tls.TlsCredential;
+import dev.starling.cluster.tls.Token;
 import dev.starling.config.Hardware;
 import dev.starling.config.RunConfig;
 import dev.starling.measure.LinkTable;
@@ -90,18 +91,13 @@ public record ClusterTrainer(
         .port(config.clusterPort())
         .lanes(lanes)
         .aeronDirectory(driverParent(config))
-        .overrides(akka(config))
+        .overrides(config.akka())
+        // Only on a chosen port does anyone connect, such as starling status.
+        .tls(
+            config.clusterPort() == 0 && config.tls().isEmpty()
+                ? Token.random()
+                : TlsCredential.orToken(ControlTls.of(config)))
         .build();
-  }
-
-  /**
-   * Returns the user's Akka settings, overlaid with TLS settings if certificates are configured.
-   */
-  private static Config akka(RunConfig config) {
-    Config akka = config.akka();
-    return ControlTls.of(config)
-        .map(tls -> tls.requireUsable().config().withFallback(akka))
-        .orElse(akka);
   }
 
   /**
