@@ -96,7 +96,8 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
         transport: protocol for models between machines; by default TCP, with UDP as the fallback.
         mtu: largest payload of a packet in bytes, a multiple of 32; by default that of the interface. Lower it behind
             a tunnel that drops large packets.
-        tls: a folder with this member's key and certificate, and the authority's certificate.
+        tls: a folder with this member's key and certificate, and the authority's certificate. Without it, all members
+            need the same [token](pytorch.md#launch).
         tls_key: this member's private key, in place of `tls`.
         tls_certificate: this member's certificate, in place of `tls`.
         tls_authority: the authority's certificate, in place of `tls`.
@@ -111,7 +112,8 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
 
     Raises:
         StarlingError: if the node is not installed, cannot start, or refuses the model or an option. If the tensors
-            differ from the group's, the message names the first such tensor.
+            differ from the group's, the message names the first such tensor. Also if the group on `nodes` has another
+            token, or `min_members` do not arrive.
         TypeError: if the model or the optimizer is of an unsupported kind, such as FSDP1, or `group` is missing.
         ValueError: if a keyword, such as `state` or `exclude`, does not fit the model or the optimizer.
         SystemExit: if `starling-run` has restarted this process and the group has finished meanwhile, so that the
@@ -195,6 +197,9 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
         The member checks for both at `join`, every 32 steps, and in `finish` and `leave`. It also warns of DDP around
             the model, unless `process_group` has its ranks.
     """
+    if "token" in options:
+        raise TypeError("join takes no token, because all users can read its node's command line: set the environment "
+                        "variable STARLING_TOKEN or STARLING_TOKEN_FILE")
     optimizers = unwrapped_optimizers(optimizer)
     if outer_gain:
         _outer_gain.require_supported(optimizers, adam_correction)

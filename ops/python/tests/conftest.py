@@ -1,6 +1,7 @@
 """Fixtures. The nodes are real: build Starling first, or set STARLING_HOME."""
 import contextlib
 import os
+import secrets
 import socket
 import uuid
 
@@ -15,6 +16,8 @@ torch.set_num_threads(1)
 # relocating their class data archive.
 os.environ.setdefault("STARLING_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
                       " -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0")
+# Keeps the nodes from creating a token in the home directory.
+os.environ["STARLING_TOKEN"] = secrets.token_hex(16)
 
 
 def new_group():

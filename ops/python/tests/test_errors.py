@@ -30,6 +30,11 @@ def test_other_systems_than_linux_are_refused(monkeypatch, platform):
         starling.join(np.zeros(3), group="g")
 
 
+def test_a_token_never_reaches_the_command_line():
+    with pytest.raises(TypeError, match="set the environment variable STARLING_TOKEN"):
+        starling.join(np.zeros(3), group="g", token="0" * 32)
+
+
 def test_a_missing_directory_is_named(tmp_path):
     with pytest.raises(starling.StarlingError, match="cannot create the shared file in .*missing"):
         starling.join(np.zeros(3), group="g", directory=tmp_path / "missing")

@@ -71,7 +71,7 @@ def without_java(tmp_path):
             (tools / name).symlink_to(program)
     kept = {name: value for name, value in os.environ.items() if not re.search("JAVA|STARLING|PYTHONPATH", name)}
     # No cache folder, so that no class data archive is written after the test has ended.
-    return {**kept, "PATH": str(tools), "XDG_CACHE_HOME": os.devnull}
+    return {**kept, "PATH": str(tools), "XDG_CACHE_HOME": os.devnull, "XDG_CONFIG_HOME": str(tmp_path / "config")}
 
 
 @pytest.mark.parametrize("origin", ["folder", "archive", "git"])

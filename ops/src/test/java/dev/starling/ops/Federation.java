@@ -1,5 +1,6 @@
 package dev.starling.ops;
 
+import dev.starling.cluster.tls.TlsCredential;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -184,7 +185,7 @@ final class Federation implements AutoCloseable {
   }
 
   Credentials credentials(String name) {
-    return new Credentials(TlsSettings.in(of(name)));
+    return new Credentials(TlsCredential.orToken(TlsSettings.in(of(name))));
   }
 
   void start(String site) {

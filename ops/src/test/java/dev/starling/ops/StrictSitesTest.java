@@ -1,5 +1,6 @@
 package dev.starling.ops;
 
+import dev.starling.cluster.tls.Token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -345,7 +346,7 @@ class StrictSitesTest {
     }
 
     for (byte[] ticket :
-        List.of(new Credentials(Optional.empty()).sign(request), altered, foreign)) {
+        List.of(new Credentials(Token.random()).sign(request), altered, foreign)) {
       assertThat(refusal("b", new Question.Start(ticket))).contains("refused by rule signature");
       assertAuditedRefusal("signature");
     }
@@ -394,7 +395,7 @@ class StrictSitesTest {
       assertThat(Federation.fault(sites.ask("a", "b", question)).text())
           .contains("refused by rule submitters");
       assertThat(Federation.fault(sites.ask("uncertified", "b", question)).text())
-          .contains("uses TLS");
+          .contains("uses certificates, not a token");
     }
     Question passedOn = new Question.Start(sites.credentials("mallory").sign(request(SCHEMA)));
     assertThat(refusal("c", passedOn)).contains("refused by rule submitters");

@@ -25,6 +25,9 @@ public final class Roster {
   /** Ten seconds, after which a node that accepts connections but is silent is not waited for. */
   static final int SEARCH_TICKS = 40;
 
+  /** Two seconds, within which a node that has the token usually answers. */
+  static final int ANSWER_TICKS = 8;
+
   private final MemberIdentity self;
   private final HeartbeatPort port;
   private final Map<Long, Peer> peers = new LinkedHashMap<>();
@@ -125,6 +128,13 @@ public final class Roster {
   /** Returns the addresses that have had heartbeats for as long as they will, without answering. */
   public List<String> unanswered() {
     return contacts.keySet().stream().filter(address -> contacts.get(address) == 1).toList();
+  }
+
+  /** Returns each address that has not answered, once in {@link #ANSWER_TICKS} of its silence. */
+  public List<String> overdue() {
+    return contacts.keySet().stream()
+        .filter(address -> (SEARCH_TICKS - contacts.get(address)) % ANSWER_TICKS == 0)
+        .toList();
   }
 
   /** Returns the addresses of the live peers. */

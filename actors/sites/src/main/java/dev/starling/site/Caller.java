@@ -1,7 +1,7 @@
 package dev.starling.site;
 
 /**
- * The authenticated sender of a question. Without certificates a caller is named {@value
+ * The authenticated sender of a question. The holder of a site's token is named {@value
  * #LOCAL_NAME}, and has every role.
  */
 public record Caller(String name, boolean isSubmitter, boolean isSite) {

@@ -1,5 +1,6 @@
 package dev.starling.cluster.group;
 
+import java.util.Optional;
 import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -25,6 +26,15 @@ final class GroupActor {
 
   /** Carries the open addresses of one search. */
   record Found(List<String> addresses) implements GroupMessage, NoSerializationVerificationNeeded {}
+
+  /**
+   * Says that the node at an address has another token.
+   *
+   * @param claimsSameGroup false if the node is of another user's group, or of a cluster
+   * @param isListed whether the user has named the node's machine
+   */
+  record Stranger(String address, boolean claimsSameGroup, boolean isListed)
+      implements GroupMessage, NoSerializationVerificationNeeded {}
 
   /** Makes the member tell its peers that it leaves, and stop. */
   record Stop(CompletableFuture<Void> done)

@@ -1,5 +1,7 @@
 package dev.starling.cluster.group;
 
+import dev.starling.cluster.tls.TlsCredential;
+import dev.starling.cluster.tls.Token;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -82,6 +84,7 @@ public final class GroupNode implements AutoCloseable {
       """;
 
   private final GroupSettings settings;
+  private final TlsCredential credential;
   private final SharedModel shared;
   private final SecureRandom random = new SecureRandom();
   private final CompletableFuture<Optional<String>> joined = new CompletableFuture<>();
@@ -97,6 +100,8 @@ public final class GroupNode implements AutoCloseable {
   private GroupNode(GroupSettings settings, SharedModel shared) {
     this.settings = settings;
     this.shared = shared;
+    TlsCredential given = settings.tls().isPresent() ? settings.tls().get() : Token.ofUser();
+    credential = given instanceof Token token ? token.forGroup(settings.group()) : given;
   }
 
   /**
@@ -105,12 +110,12 @@ public final class GroupNode implements AutoCloseable {
    *
    * @param standIn runs in each cycle of the node, to serve the queues for an idle trainer
    * @throws IllegalArgumentException if the address to bind or the certificate is unsuitable
-   * @throws NodeException or {@link DataPlaneException} if the machine lacks a port or memory
+   * @throws NodeException or {@link DataPlaneException} if the machine lacks a port or memory, or the token is unusable
    */
   public static GroupNode start(
       GroupSettings settings, TensorLayout layout, SharedModel shared, Runnable standIn) {
     JvmFlags.require();
-    settings.tls().ifPresent(GroupNode::requireNoSubmitter);
+    settings.tls().flatMap(TlsCredential::certificates).ifPresent(GroupNode::requireNoSubmitter);
     GroupNode node = new GroupNode(settings, shared);
     try {
       node.open(layout, standIn);
@@ -147,7 +152,8 @@ public final class GroupNode implements AutoCloseable {
                   SystemNanoClock.INSTANCE)
               .savingCpu();
       driver.requireBudget();
-      // Both take seconds to load their classes.
+      // The keys, the driver and the actor system each take long to load their classes.
+      Daemons.start("tls-start", credential::endpoint);
       CompletableFuture<Void> driverStart =
           CompletableFuture.runAsync(
               driver::startEarly, work -> Daemons.start("driver-start", work));
@@ -155,9 +161,8 @@ public final class GroupNode implements AutoCloseable {
           AkkaSettings.ofClient(
               address.hostInUri(),
               address.port(),
-              settings.tls(),
               ConfigFactory.parseString(AKKA + TlsEngineProvider.WITHOUT_SUBMITTERS));
-      system = ActorSystem.create(guardian(), NodeSettings.DEFAULT_CLUSTER, config);
+      system = AkkaSettings.start(guardian(), NodeSettings.DEFAULT_CLUSTER, config, credential);
       // The data plane tries again, and reports a failure.
       driverStart.exceptionally(fault -> null).join();
     }
@@ -176,12 +181,11 @@ public final class GroupNode implements AutoCloseable {
     finder =
         new PeerFinder(
             settings,
+            credential,
             self.address(),
             (node, timeout) -> BuildGreeter.compare(system, node, Build.current(), timeout));
     Secret secret =
-        settings.tls().isPresent()
-            ? new Secret(SystemEpochClock.INSTANCE.time(), RunSecret.draw())
-            : Secret.NONE;
+new Secret(SystemEpochClock.INSTANCE.time(), RunSecret.draw());
     protocol =
         new GroupProtocol(
             self, secret, layout, shared, plane, lane, finder, SystemNanoClock.INSTANCE);
@@ -190,7 +194,7 @@ public final class GroupNode implements AutoCloseable {
             GroupActor.create(protocol, this::fail), GroupActor.NAME, Props.empty());
     actor = group;
     lane.onStateChanged(() -> group.tell(GroupActor.Signal.STATE_CHANGED));
-    finder.start(addresses -> group.tell(new GroupActor.Found(addresses)));
+    finder.start(group::tell);
     runner =
         new AgentRunner(
             new MemberWait(lane::transferredBytes, lane::toleratedDelayNs),
@@ -212,7 +216,7 @@ public final class GroupNode implements AutoCloseable {
                 settings.joinTimeout().toSeconds(),
                 settings.member().minMembers());
     String advice =
-        "check nodes and bind, open %s, lower mtu if a tunnel drops large packets, or raise the join timeout"
+        "check nodes and bind, give all members one token, open %s, lower mtu if a tunnel drops large packets, or raise the join timeout"
             .formatted(settings.portsText());
     return () ->
         joined.completeExceptionally(

@@ -1,5 +1,6 @@
 package dev.starling.cluster.group;
 
+import dev.starling.cluster.tls.Token;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.Directory;
@@ -132,6 +133,8 @@ final class GroupProtocol implements HeartbeatPort {
       return;
     } else if (message instanceof GroupActor.Found found) {
       roster.onFound(found.addresses());
+    } else if (message instanceof GroupActor.Stranger stranger) {
+      onStranger(stranger);
     } else if (message == GroupActor.Signal.TICK) {
       onTick();
     } else {
@@ -144,6 +147,7 @@ final class GroupProtocol implements HeartbeatPort {
   private void onTick() {
     links.update(plane.links(), clock.nanoTime());
     roster.onTick();
+    roster.overdue().forEach(finder::checkToken);
     roster.unanswered().forEach(finder::diagnose);
     Set<String> connected = new HashSet<>(roster.peerAddresses());
     connected.add(self.address());
@@ -185,6 +189,22 @@ final class GroupProtocol implements HeartbeatPort {
         LOG.info("Member {} is in group {}", sender.address(), self.group());
       }
     }
+  }
+
+  /** A node without the token ends only a member that was sent to its machine, and has no group yet. */
+  private void onStranger(GroupActor.Stranger stranger) {
+    roster.onLeft(stranger.address());
+    if (!stranger.claimsSameGroup()) {
+      return;
+    }
+    String problem =
+        "the member of group %s at %s has another token: run 'starling token' on one machine, and set %s on all to what it prints. If that member is another user's, rename your group"
+            .formatted(self.group(), stranger.address(), Token.VARIABLE);
+    if (stranger.isListed() && !hasModel() && roster.view().peers().stream().noneMatch(Peer::hasModel)) {
+      throw new IllegalArgumentException(problem);
+    }
+    lastRefusal.set(problem);
+    LOG.warn("Not mixing with a member: {}", problem);
   }
 
   private void onMisfit(Heartbeat heartbeat) {

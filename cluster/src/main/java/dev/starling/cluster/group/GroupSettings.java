@@ -4,7 +4,7 @@ import dev.starling.cluster.HostPort;
 import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.aeron.UdpMtu;
-import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.cluster.tls.TlsCredential;
 import dev.starling.group.MemberSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  *     the member's own machine is always searched
  * @param transport the protocols that may carry frames to and from other machines
  * @param mtuBytes largest payload of a packet to another machine; empty for what fits the interface
- * @param tls credentials for the control plane, with which frames are also encrypted
+ * @param tls the member's certificate or token; empty for the user's token
  */
 public record GroupSettings(
     String group,
@@ -31,7 +31,7 @@ public record GroupSettings(
     MemberSettings member,
     TransportChoice transport,
     Optional<Integer> mtuBytes,
-    Optional<TlsSettings> tls,
+    Optional<? extends TlsCredential> tls,
     Path aeronDirectory) {
   public static final int DEFAULT_PORT = 25_600;
 

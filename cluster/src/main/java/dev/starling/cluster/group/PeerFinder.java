@@ -1,5 +1,10 @@
 package dev.starling.cluster.group;
 
+import dev.starling.cluster.joining.OtherTokenException;
+import dev.starling.cluster.messages.GroupMessage;
+import java.util.Optional;
+import dev.starling.cluster.tls.TlsCredential;
+import dev.starling.cluster.tls.Token;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.joining.JoinProbe;
@@ -55,13 +60,19 @@ final class PeerFinder implements AutoCloseable {
   private static final int MAX_SILENCES = 3;
 
   private final GroupSettings settings;
+  private final TlsCredential credential;
   private final BiConsumer<HostPort, Duration> compareBuilds;
   private final Set<String> remembered = ConcurrentHashMap.newKeySet();
   private final Set<String> warned = new HashSet<>();
+
+  /** Open ports with another token, which are left alone until they close. */
+  private final Set<String> strangers = new HashSet<>();
+
   private final Map<String, Integer> silences = new HashMap<>();
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(Daemons.named("member-finder"));
   private volatile Set<String> connected;
+  private volatile Consumer<GroupMessage> out = message -> {};
   private long searches;
 
   /**
@@ -69,19 +80,41 @@ final class PeerFinder implements AutoCloseable {
    * @param compareBuilds throws a {@link NodeException} if the node answers within the time that it
    *     runs another build, whose heartbeats may be unreadable
    */
-  PeerFinder(GroupSettings settings, String own, BiConsumer<HostPort, Duration> compareBuilds) {
+  PeerFinder(GroupSettings settings, TlsCredential credential, String own, BiConsumer<HostPort, Duration> compareBuilds) {
     this.compareBuilds = compareBuilds;
     this.settings = settings;
+    this.credential = credential;
     connected = Set.of(own);
   }
 
   /**
-   * @param found receives the open addresses of each search, on the finder's thread
+   * @param out receives the result of each search and each stranger, on the finder's thread
    */
   @SuppressWarnings("FutureReturnValueIgnored") // The task ends with the executor.
-  void start(Consumer<List<String>> found) {
+  void start(Consumer<GroupMessage> out) {
+    this.out = out;
     thread.scheduleWithFixedDelay(
-        () -> found.accept(search()), 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        () -> out.accept(new GroupActor.Found(search())), 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** Reports the node at {@code address}, which does not answer, if it has another token. */
+  void checkToken(String address) {
+    thread.execute(
+        () -> {
+          HostPort node = HostPort.parse(address, 0);
+          try {
+            if (!connected.contains(address) && !strangers.contains(address) && !warned.contains(address)) {
+              JoinProbe.require(node, credential, CONNECT_MILLIS);
+            }
+          } catch (OtherTokenException other) {
+            strangers.add(address);
+            Set<HostPort> listed = new HashSet<>();
+            settings.nodes().forEach(first -> addPorts(first, GroupSettings.MAX_PORTS, listed));
+            out.accept(new GroupActor.Stranger(address, other.claimsSameGroup(), listed.contains(node)));
+          } catch (NodeException mayPass) {
+            // If the silence lasts, diagnose() reports its cause.
+          }
+        });
   }
 
   /** Sets the addresses that need no search now, but will once they are missing from this list. */
@@ -97,9 +130,9 @@ final class PeerFinder implements AutoCloseable {
     thread.execute(
         () -> {
           HostPort node = HostPort.parse(address, 0);
-          if (!warned.contains(address) && !open(List.of(node)).isEmpty()) {
+          if (!warned.contains(address) && !strangers.contains(address) && !open(List.of(node)).isEmpty()) {
             try {
-              JoinProbe.require(node, settings.tls(), CONNECT_MILLIS);
+              JoinProbe.require(node, credential, CONNECT_MILLIS);
               compareBuilds.accept(node, Duration.ofMillis(CONNECT_MILLIS));
               if (silences.merge(address, 1, Integer::sum) < MAX_SILENCES) {
                 return;
@@ -117,7 +150,7 @@ final class PeerFinder implements AutoCloseable {
         });
   }
 
-  /** Returns the open addresses that are not connected. */
+  /** Returns the open addresses that are neither connected nor strangers. */
   List<String> search() {
     boolean isFull = searches++ % FULL_SEARCH_PERIOD == 0;
     List<HostPort> candidates =
@@ -127,6 +160,10 @@ final class PeerFinder implements AutoCloseable {
       open.addAll(
           open(candidates.subList(from, Math.min(from + MAX_CONNECTIONS, candidates.size()))));
     }
+    if (isFull) {
+      strangers.retainAll(open);
+    }
+    open.removeAll(strangers);
     return open;
   }
 

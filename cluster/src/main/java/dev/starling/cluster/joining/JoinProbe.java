@@ -1,5 +1,6 @@
 package dev.starling.cluster.joining;
 
+import javax.security.auth.x500.X500Principal;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.tls.ShownCertificate;
@@ -173,7 +174,11 @@ public final class JoinProbe {
       throws CertificateException {
     X509Certificate theirs = shown.certificate().orElseThrow();
     if (!shown.isTrusted()) {
-      throw new NodeException(mismatch(node, credential, Token.isIssuerOf(theirs)), null);
+      String problem = mismatch(node, credential, Token.isIssuerOf(theirs));
+      X500Principal own = credential.endpoint().certificates().get(0).getSubjectX500Principal();
+      throw credential instanceof Token && Token.isIssuerOf(theirs)
+          ? new OtherTokenException(problem, own.equals(theirs.getSubjectX500Principal()))
+          : new NodeException(problem, null);
     }
     credential.endpoint().requireNameInCommon(theirs, node);
   }

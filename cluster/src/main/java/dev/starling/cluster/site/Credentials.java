@@ -1,5 +1,7 @@
 package dev.starling.cluster.site;
 
+import dev.starling.cluster.tls.TlsCredential;
+import dev.starling.cluster.tls.TlsEndpoint;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.joining.SiteFoundException;
 import dev.starling.cluster.tls.ReloadingIdentity;
@@ -37,13 +39,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TLS files of a site or a submitter, whose renewal it follows. Secures connections, and signs
+ * The token or the TLS files of a site or a submitter, whose renewal it follows. Secures connections, and signs
  * and verifies tickets. A ticket holds the signer's certificate chain, the request, and a
  * SHA256withRSA signature over both. A site's signature of a statement holds the chain and such a
  * signature, under another context.
  *
- * <p>Without TLS files, which sites allow only on loopback, nothing is encrypted or signed. A
- * process with TLS files refuses such connections and tickets. Thread-safe.
+ * <p>With a token, which sites allow only on loopback, every party has every role, so nothing is
+ * signed. A process with TLS files refuses such connections and tickets. Thread-safe.
  */
 public final class Credentials implements TicketVerifier, SiteSignatures {
   private static final Logger LOG = LoggerFactory.getLogger(Credentials.class);
@@ -53,14 +55,13 @@ public final class Credentials implements TicketVerifier, SiteSignatures {
       "starling site statement 1".getBytes(StandardCharsets.UTF_8);
   private static final byte[] EMPTY = {};
 
-  /** In TLS 1.2 the handshake fails at the client too if the server rejects its certificate. */
-  private static final String[] TLS_VERSIONS = {"TLSv1.2"};
+  private static final String[] TLS_VERSIONS = {TlsEndpoint.PROTOCOL};
 
   private static final String[] CIPHER_SUITES = {
-    "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"
+    "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256", TlsEndpoint.TOKEN_CIPHER_SUITE
   };
 
-  private final Optional<TlsSettings> settings;
+  private final TlsCredential credential;
 
   /** Null without certificates. */
   private final ReloadingIdentity files;
@@ -70,9 +71,9 @@ public final class Credentials implements TicketVerifier, SiteSignatures {
    *
    * @throws NodeException if they are unusable
    */
-  public Credentials(Optional<TlsSettings> tls) {
-    settings = tls;
-    files = tls.map(found -> new ReloadingIdentity(found, now(), LOG::warn)).orElse(null);
+  public Credentials(TlsCredential credential) {
+    this.credential = credential;
+    files = settings().map(found -> new ReloadingIdentity(found, now(), LOG::warn)).orElse(null);
   }
 
   /**
@@ -98,7 +99,7 @@ public final class Credentials implements TicketVerifier, SiteSignatures {
           PolicyRule.PEERS,
           "%s %s, and a site needs a certificate with the role site: %s"
               .formatted(
-                  settings.orElseThrow().certificate(),
+                  settings().orElseThrow().certificate(),
                   subject.map(found -> "is for " + found).orElse("carries no role"),
                   remedy));
     }
@@ -113,7 +114,11 @@ public final class Credentials implements TicketVerifier, SiteSignatures {
   }
 
   public Optional<TlsSettings> settings() {
-    return settings;
+    return credential.certificates();
+  }
+
+  TlsCredential credential() {
+    return credential;
   }
 
   /** Returns the name in the own certificate; empty without a certificate that carries a role. */
@@ -129,13 +134,10 @@ public final class Credentials implements TicketVerifier, SiteSignatures {
   }
 
   /**
-   * Returns the socket after a handshake of mutual TLS; without certificates, the socket itself.
+   * Returns the socket after a handshake of mutual TLS.
    */
-  Socket secure(Socket plain, boolean isClient) throws IOException {
-    if (files == null) {
-      return plain;
-    }
-    TlsIdentity identity = identity();
+  SSLSocket secure(Socket plain, boolean isClient) throws IOException {
+    TlsEndpoint identity = files == null ? credential.endpoint() : identity();
     try {
       String host = plain.getInetAddress().getHostAddress();
       SSLSocket socket =
@@ -158,8 +160,8 @@ public final class Credentials implements TicketVerifier, SiteSignatures {
   }
 
   /** Returns the party at the other end of a socket from {@link #secure}. */
-  static Caller callerOf(Socket socket) throws IOException {
-    if (!(socket instanceof SSLSocket secured)) {
+  Caller callerOf(SSLSocket secured) throws IOException {
+    if (files == null) {
       return Caller.LOCAL;
     }
     return Subject.of(certificateOf(secured))

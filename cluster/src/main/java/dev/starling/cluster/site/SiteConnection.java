@@ -1,5 +1,6 @@
 package dev.starling.cluster.site;
 
+import javax.net.ssl.SSLSocket;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.joining.JoinProbe;
@@ -71,10 +72,10 @@ final class SiteConnection implements AutoCloseable {
     this.plain = plain;
     plain.setTcpNoDelay(true);
     plain.setSoTimeout(HANDSHAKE_MS);
-    Socket socket = self.credentials().secure(plain, isClient);
+    SSLSocket socket = self.credentials().secure(plain, isClient);
     in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
     out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), CHUNK_BYTES));
-    caller = Credentials.callerOf(socket);
+    caller = self.credentials().callerOf(socket);
     out.write(GREETING);
     out.flush();
     if (isClient) {
@@ -209,7 +210,7 @@ final class SiteConnection implements AutoCloseable {
   /** Explains a failed handshake. The explanation is {@code fault} itself if the cause may pass. */
   private static IOException diagnosis(HostPort address, Party self, IOException fault) {
     try {
-      JoinProbe.require(address, self.credentials().settings(), CONNECT_MS);
+      JoinProbe.require(address, self.credentials().credential(), CONNECT_MS);
       return new MisfitException(
           "the node at %s is not a site: a site starts with --site DIR. From other nodes, fetch results with: starling train --resume RUN_DIR --cluster HOST"
               .formatted(address),

@@ -1,5 +1,6 @@
 package dev.starling.cluster.tls;
 
+import javax.security.auth.x500.X500Principal;
 import dev.starling.cluster.NodeException;
 import dev.starling.platform.Platform;
 import java.io.IOException;
@@ -28,9 +29,15 @@ public final class Token implements TlsCredential {
 
   private final byte[] secret;
   private final String source;
+  private final X500Principal subject;
   private TokenIdentity identity;
 
   private Token(byte[] secret, String source) {
+    this(secret, source, TokenIdentity.SUBJECT);
+  }
+
+  private Token(byte[] secret, String source, X500Principal subject) {
+    this.subject = subject;
     this.secret = secret;
     this.source = source;
   }
@@ -143,6 +150,14 @@ public final class Token implements TlsCredential {
     return certificate.getIssuerX500Principal().equals(TokenIdentity.SUBJECT);
   }
 
+  /**
+   * Returns this token with a hash of a group's name in its certificate. The hash grants nothing:
+   * it tells a member with a wrong token from the member of another user's group.
+   */
+  public Token forGroup(String group) {
+    return new Token(secret, source, new X500Principal("CN=group %x".formatted(group.hashCode())));
+  }
+
   /** Returns the secret, for a terminal or the environment of a child process. */
   public String reveal() {
     return HexFormat.of().formatHex(secret);
@@ -157,7 +172,7 @@ public final class Token implements TlsCredential {
   @Override
   public synchronized TlsEndpoint endpoint() {
     if (identity == null) {
-      identity = new TokenIdentity(secret, source);
+      identity = new TokenIdentity(secret, source, subject);
     }
     return identity;
   }

@@ -57,7 +57,7 @@ final class TokenIdentity extends TlsEndpoint implements X509TrustManager {
   private final String source;
   private final Set<PublicKey> refused = new HashSet<>();
 
-  TokenIdentity(byte[] token, String source) {
+  TokenIdentity(byte[] token, String source, X500Principal subject) {
     this.source = source;
     secret = new SecretKeySpec(token, MAC);
     try {
@@ -65,22 +65,22 @@ final class TokenIdentity extends TlsEndpoint implements X509TrustManager {
       generator.initialize(new ECGenParameterSpec("secp256r1"));
       KeyPair pair = generator.generateKeyPair();
       key = pair.getPrivate();
-      certificate = certify(pair.getPublic());
+      certificate = certify(pair.getPublic(), subject.getEncoded());
     } catch (GeneralSecurityException unusable) {
       throw new NodeException("this Java cannot create a TLS key: " + unusable, unusable);
     }
   }
 
   /** Returns a version 1 certificate (RFC 5280, section 4.1) that never expires. */
-  private X509Certificate certify(PublicKey open) throws GeneralSecurityException {
+  private X509Certificate certify(PublicKey open, byte[] name) throws GeneralSecurityException {
     byte[] serial = der(INTEGER, new byte[] {1});
-    byte[] name = SUBJECT.getEncoded();
+    byte[] issuer = SUBJECT.getEncoded();
     byte[] validity =
         der(
             SEQUENCE,
             der(GENERALIZED_TIME, "19700101000000Z".getBytes(US_ASCII)),
             der(GENERALIZED_TIME, "99991231235959Z".getBytes(US_ASCII)));
-    byte[] content = der(SEQUENCE, serial, ALGORITHM, name, validity, name, open.getEncoded());
+    byte[] content = der(SEQUENCE, serial, ALGORITHM, issuer, validity, name, open.getEncoded());
     byte[] encoded = der(SEQUENCE, content, ALGORITHM, der(BIT_STRING, new byte[1], mac(open)));
     return (X509Certificate)
         CertificateFactory.getInstance("X.509")
@@ -147,7 +147,13 @@ final class TokenIdentity extends TlsEndpoint implements X509TrustManager {
     if (refused.size() == MAX_REFUSED) {
       refused.clear();
     }
-    if (refused.add(peer.getPublicKey())) {
+    // The members of all users' groups search the same ports.
+    X500Principal name = peer.getSubjectX500Principal();
+    boolean isOtherGroup =
+        Token.isIssuerOf(peer)
+            && !name.equals(SUBJECT)
+            && !name.equals(certificate.getSubjectX500Principal());
+    if (!isOtherGroup && refused.add(peer.getPublicKey())) {
       LOG.warn(
           "refused a peer that has {}: if it should have access, give it the token in {} as {}",
           Token.isIssuerOf(peer) ? "another token" : "a certificate instead of a token",

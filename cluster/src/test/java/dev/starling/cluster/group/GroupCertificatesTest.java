@@ -1,5 +1,7 @@
 package dev.starling.cluster.group;
 
+import dev.starling.cluster.tls.TlsCredential;
+import dev.starling.cluster.tls.Token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -30,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real nodes in this JVM, with certificates that carry roles. */
+/** Real nodes in this JVM, with tokens, or with certificates that carry roles. */
 @Timeout(300)
 class GroupCertificatesTest {
   private static final TensorLayout LAYOUT = TensorLayout.ofVector(1);
@@ -70,16 +72,47 @@ class GroupCertificatesTest {
     }
   }
 
+  @Test
+  @Tag("system")
+  void shouldRefuseAWrongTokenAndIgnoreTheGroupOfAnotherUser() {
+    Token token = Token.random();
+    List<HostPort> listed = List.of(new HostPort(host, GroupSettings.DEFAULT_PORT));
+    float[] wrong = {1};
+    float[] neighbour = {2};
+    float[] unlisted = {3};
+    float[] right = {4};
+    try (GroupNode first = join(settings("test", listed, token), new float[] {7});
+        GroupNode other = join(settings("other", listed, Token.random()), neighbour)) {
+      try (GroupNode refused = join(settings("test", listed, Token.random()), wrong)) {
+        assertThatThrownBy(refused.joined()::join)
+            .hasMessageContainingAll(first.address() + " has another token", Token.VARIABLE);
+      }
+      try (GroupNode namesake = join(settings("test", List.of(), Token.random()), unlisted);
+          GroupNode second = join(settings("test", listed, token), right)) {
+        assertThat(other.joined()).isCompletedWithValue(Optional.empty());
+        assertThat(namesake.joined()).isCompletedWithValue(Optional.empty());
+        assertThat(second.joined()).isCompletedWithValue(Optional.of(first.address()));
+      }
+      assertThat(List.of(wrong[0], neighbour[0], unlisted[0], right[0]))
+          .containsExactly(1f, 2f, 3f, 7f);
+      assertThat(first.failed()).isNotDone();
+    }
+  }
+
   private static ClusterClient connect(GroupNode node, TlsSettings tls) {
     return ClusterClient.connect(
         "starling", HostPort.parse(node.address(), 0), Optional.of(tls), ConfigFactory.empty());
   }
 
   private GroupNode join(TlsSettings tls, float[] parameters) {
+    return join(settings(tls), parameters);
+  }
+
+  private static GroupNode join(GroupSettings settings, float[] parameters) {
     SharedModel shared = SharedModel.allocate(LAYOUT);
     BufferTrainer trainer = new BufferTrainer(shared, FloatBuffer.wrap(parameters), () -> 0);
     shared.set(HeaderWord.LOADED, 1);
-    GroupNode node = GroupNode.start(settings(tls), LAYOUT, shared, trainer::serveSnapshot);
+    GroupNode node = GroupNode.start(settings, LAYOUT, shared, trainer::serveSnapshot);
     while (!node.joined().isDone()) {
       trainer.applyInbox();
       new SleepingMillisIdleStrategy(5).idle();
@@ -88,10 +121,14 @@ class GroupCertificatesTest {
   }
 
   private GroupSettings settings(TlsSettings tls) {
+    return settings("test", List.of(), tls);
+  }
+
+  private GroupSettings settings(String group, List<HostPort> nodes, TlsCredential tls) {
     return new GroupSettings(
-        "test",
+        group,
         new HostPort(host, GroupSettings.DEFAULT_PORT),
-        List.of(),
+        nodes,
         Duration.ofMinutes(2),
         new MemberSettings(1, 4, 1, MemberSettings.AUTO_BITS, 0, false),
         TransportChoice.AUTO,

@@ -1,5 +1,6 @@
 package dev.starling.cluster.group;
 
+import dev.starling.cluster.tls.Token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -73,7 +74,7 @@ class MemberPortTest {
   void shouldFindAMemberAtTheLastPortInTheFirstSearch() throws IOException {
     int last = GroupSettings.ports(BIND.port())[63];
     try (ServerSocket member = new ServerSocket(last, 1, InetAddress.getByName(BIND.host()));
-        PeerFinder finder = new PeerFinder(SETTINGS, BIND.toString(), (node, timeout) -> {})) {
+        PeerFinder finder = new PeerFinder(SETTINGS, Token.random(), BIND.toString(), (node, timeout) -> {})) {
       assertThat(finder.search()).containsExactly(BIND.host() + ":" + last);
     }
   }

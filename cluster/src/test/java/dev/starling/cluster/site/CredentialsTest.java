@@ -1,5 +1,6 @@
 package dev.starling.cluster.site;
 
+import dev.starling.cluster.tls.Token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CredentialsTest {
   private static final SiteRequest REQUEST =
       SiteRequest.of("run", Map.of("run.model", "logistic"), List.of());
-  private static final Credentials NONE = new Credentials(Optional.empty());
+  private static final Credentials NONE = new Credentials(Token.random());
 
   @TempDir static Path folder;
   private static Credentials north;
@@ -37,10 +38,10 @@ class CredentialsTest {
   @BeforeAll
   static void issue() throws Exception {
     SiteCertificates authority = new SiteCertificates(folder);
-    north = new Credentials(Optional.of(authority.issue("north", Role.SITE)));
-    alice = new Credentials(Optional.of(authority.issue("alice", Role.SUBMITTER)));
+    north = new Credentials(authority.issue("north", Role.SITE));
+    alice = new Credentials(authority.issue("alice", Role.SUBMITTER));
     SiteCertificates other = new SiteCertificates(folder.resolve("other"));
-    aliceOfOtherAuthority = new Credentials(Optional.of(other.issue("alice", Role.SUBMITTER)));
+    aliceOfOtherAuthority = new Credentials(other.issue("alice", Role.SUBMITTER));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.starling.cluster.site;
 
+import dev.starling.cluster.tls.Token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -66,9 +67,9 @@ class SiteNodeTest {
   @BeforeAll
   static void issue() throws Exception {
     SiteCertificates authority = new SiteCertificates(folder);
-    north = new Credentials(Optional.of(authority.issue("north", Role.SITE)));
-    south = new Credentials(Optional.of(authority.issue("south", Role.SITE)));
-    alice = new Credentials(Optional.of(authority.issue("alice", Role.SUBMITTER)));
+    north = new Credentials(authority.issue("north", Role.SITE));
+    south = new Credentials(authority.issue("south", Role.SITE));
+    alice = new Credentials(authority.issue("alice", Role.SUBMITTER));
   }
 
   private SiteNode start(Credentials credentials, String policy) throws IOException {
@@ -224,10 +225,30 @@ class SiteNodeTest {
 
   @Test
   void shouldRefuseACallerWithoutACertificateIfThePolicyNamesItsSubmitters() throws IOException {
-    Credentials none = new Credentials(Optional.empty());
+    Credentials none = new Credentials(Token.random());
     try (SiteNode site = start(none, "submitters = [alice]")) {
       assertThat(ask(site, none, new Question.GetOutcome("run")).toString())
           .contains("refused by rule submitters");
+    }
+  }
+
+  @Test
+  void shouldAnswerOnlyTheHolderOfItsTokenAndTellOthersTheRemedy() throws IOException {
+    Credentials own = new Credentials(Token.random());
+    Question status = new Question.GetStatus();
+    try (SiteNode site = start(own, "")) {
+      assertThatExceptionOfType(NodeException.class)
+          .isThrownBy(() -> ask(site, new Credentials(Token.random()), status))
+          .withMessageContainingAll("has another token", Token.VARIABLE);
+      assertThatExceptionOfType(NodeException.class)
+          .isThrownBy(() -> ask(site, alice, status))
+          .withMessageContaining("uses a token, not certificates");
+      assertThat(ask(site, own, status)).isInstanceOf(Answer.Status.class);
+    }
+    try (SiteNode site = start(north, "")) {
+      assertThatExceptionOfType(NodeException.class)
+          .isThrownBy(() -> ask(site, own, status))
+          .withMessageContaining("uses certificates, not a token");
     }
   }
 
@@ -273,7 +294,7 @@ class SiteNodeTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void shouldGoOnAnsweringAfterGarbageOnItsPort(boolean isCertified) throws IOException {
-    Credentials none = new Credentials(Optional.empty());
+    Credentials none = new Credentials(Token.random());
     Random random = new Random(SEED);
     try (SiteNode site = start(isCertified ? north : none, "");
         Socket silent = new Socket(InetAddress.getLoopbackAddress(), address(site).port())) {

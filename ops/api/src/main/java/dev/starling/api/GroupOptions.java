@@ -128,8 +128,8 @@ public final class GroupOptions {
   }
 
   /**
-   * Admits only members with a certificate other than a submitter's, and encrypts the models
-   * between machines.
+   * Admits only members with a certificate other than a submitter's. By default, members need the
+   * same token, which they find as {@code starling token} does.
    *
    * @param key this member's private key, in PEM
    * @param certificate the certificate of that key, then any intermediates

@@ -197,7 +197,7 @@ public final class MemberCommand extends BaseCommand implements Callable<Integer
       events.mapped(shared, layout);
       try (GroupNode node = GroupNode.start(settings, layout, shared.model(), () -> {})) {
         if (page != null) {
-          settings.tls().ifPresent(page::exportExpiryOf);
+          tls.settings().ifPresent(page::exportExpiryOf);
           page.follow(node::status, run -> {});
         }
         CompletableFuture.anyOf(node.joined(), stopped).join();

@@ -1,5 +1,6 @@
 package dev.starling.ops.command;
 
+import dev.starling.cluster.tls.TlsCredential;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValueFactory;
 import dev.starling.cluster.AdvertisedAddress;
@@ -497,7 +498,7 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
     NodeSettings.requireClusterName(clusterName);
     String host = host();
     Optional<HostPort> outside = advertised().map(AdvertisedAddress::control);
-    Credentials credentials = new Credentials(tls.settings().or(() -> TlsSettings.in(site)));
+    Credentials credentials = new Credentials(TlsCredential.orToken(tls.settings().or(() -> TlsSettings.in(site))));
     credentials.requireOfSite(host, outside.map(HostPort::host).orElse(host));
     return new SiteNode.Settings(
         new SiteDirectory(site, SystemEpochClock.INSTANCE, RunningSite.EXPORTS),

@@ -1,5 +1,6 @@
 package dev.starling.ops.options;
 
+import dev.starling.cluster.tls.TlsCredential;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
@@ -67,7 +68,7 @@ public final class ClusterOption {
   /** Connects to the site given by {@code --cluster}, and finds the others. */
   public KnownSites sites() {
     return new KnownSites(
-        Party.ofCommand(new Credentials(tls.settings()), Versions.starling(), name),
+        Party.ofCommand(new Credentials(TlsCredential.orToken(tls.settings())), Versions.starling(), name),
         HostPort.parse(node, NodePorts.DEFAULT_CONTROL));
   }
 
