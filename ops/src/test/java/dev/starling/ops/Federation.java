@@ -1,6 +1,5 @@
 package dev.starling.ops;
 
-import dev.starling.cluster.tls.TlsCredential;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +10,7 @@ import dev.starling.cluster.site.Credentials;
 import dev.starling.cluster.site.Party;
 import dev.starling.cluster.site.SiteClient;
 import dev.starling.cluster.site.SiteNode;
+import dev.starling.cluster.tls.TlsCredential;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.federation.SiteFault;
 import dev.starling.learning.message.LearnerCounter;

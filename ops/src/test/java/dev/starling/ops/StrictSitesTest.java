@@ -1,10 +1,10 @@
 package dev.starling.ops;
 
-import dev.starling.cluster.tls.Token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.cluster.site.Credentials;
+import dev.starling.cluster.tls.Token;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteRequest;
@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -345,8 +344,7 @@ class StrictSitesTest {
       foreign = other.credentials("alice").sign(request);
     }
 
-    for (byte[] ticket :
-        List.of(new Credentials(Token.random()).sign(request), altered, foreign)) {
+    for (byte[] ticket : List.of(new Credentials(Token.random()).sign(request), altered, foreign)) {
       assertThat(refusal("b", new Question.Start(ticket))).contains("refused by rule signature");
       assertAuditedRefusal("signature");
     }

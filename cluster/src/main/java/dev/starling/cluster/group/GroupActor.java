@@ -1,6 +1,5 @@
 package dev.starling.cluster.group;
 
-import java.util.Optional;
 import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;

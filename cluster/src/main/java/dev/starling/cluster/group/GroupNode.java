@@ -1,7 +1,5 @@
 package dev.starling.cluster.group;
 
-import dev.starling.cluster.tls.TlsCredential;
-import dev.starling.cluster.tls.Token;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -30,9 +28,11 @@ import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.cluster.tls.Subject;
+import dev.starling.cluster.tls.TlsCredential;
 import dev.starling.cluster.tls.TlsEngineProvider;
 import dev.starling.cluster.tls.TlsIdentity;
 import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.cluster.tls.Token;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.external.TensorLayout;
@@ -110,7 +110,8 @@ public final class GroupNode implements AutoCloseable {
    *
    * @param standIn runs in each cycle of the node, to serve the queues for an idle trainer
    * @throws IllegalArgumentException if the address to bind or the certificate is unsuitable
-   * @throws NodeException or {@link DataPlaneException} if the machine lacks a port or memory, or the token is unusable
+   * @throws NodeException or {@link DataPlaneException} if the machine lacks a port or memory, or
+   *     the token is unusable
    */
   public static GroupNode start(
       GroupSettings settings, TensorLayout layout, SharedModel shared, Runnable standIn) {
@@ -184,8 +185,7 @@ public final class GroupNode implements AutoCloseable {
             credential,
             self.address(),
             (node, timeout) -> BuildGreeter.compare(system, node, Build.current(), timeout));
-    Secret secret =
-new Secret(SystemEpochClock.INSTANCE.time(), RunSecret.draw());
+    Secret secret = new Secret(SystemEpochClock.INSTANCE.time(), RunSecret.draw());
     protocol =
         new GroupProtocol(
             self, secret, layout, shared, plane, lane, finder, SystemNanoClock.INSTANCE);

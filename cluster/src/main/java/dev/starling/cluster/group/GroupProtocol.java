@@ -1,6 +1,5 @@
 package dev.starling.cluster.group;
 
-import dev.starling.cluster.tls.Token;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.Directory;
@@ -15,6 +14,7 @@ import dev.starling.cluster.messages.GroupMessage.Layout;
 import dev.starling.cluster.messages.GroupMessage.Leave;
 import dev.starling.cluster.messages.GroupMessage.Secret;
 import dev.starling.cluster.messages.GroupMessage.Statistics;
+import dev.starling.cluster.tls.Token;
 import dev.starling.group.GroupView;
 import dev.starling.group.HeartbeatPort;
 import dev.starling.group.Peer;
@@ -79,6 +79,9 @@ final class GroupProtocol implements HeartbeatPort {
 
   private Secret secret;
 
+  /** Describes a member on a listed machine that has another token; null if none is known. */
+  private String wrongToken;
+
   /** Sends a message to an address, or loses it. Valid while a message is handled. */
   private BiConsumer<String, GroupMessage> out;
 
@@ -140,6 +143,7 @@ final class GroupProtocol implements HeartbeatPort {
     } else {
       roster.broadcast();
     }
+    decideOnToken();
     decideOnMisfits();
     updateLane();
   }
@@ -191,7 +195,6 @@ final class GroupProtocol implements HeartbeatPort {
     }
   }
 
-  /** A node without the token ends only a member that was sent to its machine, and has no group yet. */
   private void onStranger(GroupActor.Stranger stranger) {
     roster.onLeft(stranger.address());
     if (!stranger.claimsSameGroup()) {
@@ -200,11 +203,21 @@ final class GroupProtocol implements HeartbeatPort {
     String problem =
         "the member of group %s at %s has another token: run 'starling token' on one machine, and set %s on all to what it prints. If that member is another user's, rename your group"
             .formatted(self.group(), stranger.address(), Token.VARIABLE);
-    if (stranger.isListed() && !hasModel() && roster.view().peers().stream().noneMatch(Peer::hasModel)) {
-      throw new IllegalArgumentException(problem);
-    }
     lastRefusal.set(problem);
     LOG.warn("Not mixing with a member: {}", problem);
+    if (stranger.isListed()) {
+      wrongToken = problem;
+    }
+  }
+
+  /** A stranger ends only a member whose search has found no running group with its own token. */
+  private void decideOnToken() {
+    if (wrongToken != null
+        && !hasModel()
+        && roster.view().isSearchOver()
+        && roster.view().peers().stream().noneMatch(Peer::hasModel)) {
+      throw new IllegalArgumentException(wrongToken);
+    }
   }
 
   private void onMisfit(Heartbeat heartbeat) {

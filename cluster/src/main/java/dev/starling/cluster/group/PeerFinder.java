@@ -1,13 +1,11 @@
 package dev.starling.cluster.group;
 
-import dev.starling.cluster.joining.OtherTokenException;
-import dev.starling.cluster.messages.GroupMessage;
-import java.util.Optional;
-import dev.starling.cluster.tls.TlsCredential;
-import dev.starling.cluster.tls.Token;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.joining.JoinProbe;
+import dev.starling.cluster.joining.OtherTokenException;
+import dev.starling.cluster.messages.GroupMessage;
+import dev.starling.cluster.tls.TlsCredential;
 import dev.starling.platform.Daemons;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -80,7 +78,11 @@ final class PeerFinder implements AutoCloseable {
    * @param compareBuilds throws a {@link NodeException} if the node answers within the time that it
    *     runs another build, whose heartbeats may be unreadable
    */
-  PeerFinder(GroupSettings settings, TlsCredential credential, String own, BiConsumer<HostPort, Duration> compareBuilds) {
+  PeerFinder(
+      GroupSettings settings,
+      TlsCredential credential,
+      String own,
+      BiConsumer<HostPort, Duration> compareBuilds) {
     this.compareBuilds = compareBuilds;
     this.settings = settings;
     this.credential = credential;
@@ -103,14 +105,17 @@ final class PeerFinder implements AutoCloseable {
         () -> {
           HostPort node = HostPort.parse(address, 0);
           try {
-            if (!connected.contains(address) && !strangers.contains(address) && !warned.contains(address)) {
+            if (!connected.contains(address)
+                && !strangers.contains(address)
+                && !warned.contains(address)) {
               JoinProbe.require(node, credential, CONNECT_MILLIS);
             }
           } catch (OtherTokenException other) {
             strangers.add(address);
             Set<HostPort> listed = new HashSet<>();
             settings.nodes().forEach(first -> addPorts(first, GroupSettings.MAX_PORTS, listed));
-            out.accept(new GroupActor.Stranger(address, other.claimsSameGroup(), listed.contains(node)));
+            out.accept(
+                new GroupActor.Stranger(address, other.claimsSameGroup(), listed.contains(node)));
           } catch (NodeException mayPass) {
             // If the silence lasts, diagnose() reports its cause.
           }
@@ -130,7 +135,9 @@ final class PeerFinder implements AutoCloseable {
     thread.execute(
         () -> {
           HostPort node = HostPort.parse(address, 0);
-          if (!warned.contains(address) && !strangers.contains(address) && !open(List.of(node)).isEmpty()) {
+          if (!warned.contains(address)
+              && !strangers.contains(address)
+              && !open(List.of(node)).isEmpty()) {
             try {
               JoinProbe.require(node, credential, CONNECT_MILLIS);
               compareBuilds.accept(node, Duration.ofMillis(CONNECT_MILLIS));

@@ -12,6 +12,7 @@
  * Each member claims one of 64 slots, which is its column in the version vectors. It sends its
  * state to every other member four times a second. A member that is silent for 5 s is dropped, and
  * returns with its next heartbeat. Heartbeats use mutual TLS, with a token or certificates. Frames
- * between machines are encrypted with a secret that the heartbeats pass on. If several secrets exist, all members adopt the oldest.
+ * between machines are encrypted with a secret that the heartbeats pass on. If several secrets
+ * exist, all members adopt the oldest.
  */
 package dev.starling.cluster.group;

@@ -1,6 +1,5 @@
 package dev.starling.cluster.joining;
 
-import javax.security.auth.x500.X500Principal;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.tls.ShownCertificate;
@@ -24,6 +23,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * Probes another node's control port before joining it. Akka retries forever with little

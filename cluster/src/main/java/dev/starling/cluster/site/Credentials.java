@@ -1,12 +1,12 @@
 package dev.starling.cluster.site;
 
-import dev.starling.cluster.tls.TlsCredential;
-import dev.starling.cluster.tls.TlsEndpoint;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.joining.SiteFoundException;
 import dev.starling.cluster.tls.ReloadingIdentity;
 import dev.starling.cluster.tls.Role;
 import dev.starling.cluster.tls.Subject;
+import dev.starling.cluster.tls.TlsCredential;
+import dev.starling.cluster.tls.TlsEndpoint;
 import dev.starling.cluster.tls.TlsIdentity;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.federation.SiteRequest;
@@ -39,10 +39,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The token or the TLS files of a site or a submitter, whose renewal it follows. Secures connections, and signs
- * and verifies tickets. A ticket holds the signer's certificate chain, the request, and a
- * SHA256withRSA signature over both. A site's signature of a statement holds the chain and such a
- * signature, under another context.
+ * The token or the TLS files of a site or a submitter, whose renewal it follows. Secures
+ * connections, and signs and verifies tickets. A ticket holds the signer's certificate chain, the
+ * request, and a SHA256withRSA signature over both. A site's signature of a statement holds the
+ * chain and such a signature, under another context.
  *
  * <p>With a token, which sites allow only on loopback, every party has every role, so nothing is
  * signed. A process with TLS files refuses such connections and tickets. Thread-safe.
@@ -58,7 +58,9 @@ public final class Credentials implements TicketVerifier, SiteSignatures {
   private static final String[] TLS_VERSIONS = {TlsEndpoint.PROTOCOL};
 
   private static final String[] CIPHER_SUITES = {
-    "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256", TlsEndpoint.TOKEN_CIPHER_SUITE
+    "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
+    "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+    TlsEndpoint.TOKEN_CIPHER_SUITE
   };
 
   private final TlsCredential credential;
@@ -133,9 +135,7 @@ public final class Credentials implements TicketVerifier, SiteSignatures {
     }
   }
 
-  /**
-   * Returns the socket after a handshake of mutual TLS.
-   */
+  /** Returns the socket after a handshake of mutual TLS. */
   SSLSocket secure(Socket plain, boolean isClient) throws IOException {
     TlsEndpoint identity = files == null ? credential.endpoint() : identity();
     try {

@@ -1,6 +1,5 @@
 package dev.starling.cluster.site;
 
-import javax.net.ssl.SSLSocket;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.joining.JoinProbe;
@@ -30,6 +29,7 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLSocket;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 

@@ -5,8 +5,8 @@
  * silent for seconds; Akka's remoting needs a connection back to every client; and both tie all
  * parties to one build. A site's models are small, and TLS on an ordinary socket carries them.
  *
- * <p>Every connection is mutual TLS, on loopback also with a token. A site sends on the
- * connection that it has opened to a peer, and answers a command on the command's connection.
+ * <p>Every connection is mutual TLS, on loopback also with a token. A site sends on the connection
+ * that it has opened to a peer, and answers a command on the command's connection.
  *
  * <p>A site reopens a connection when it fails. A connection on which nothing has arrived for 10 s
  * is replaced. TCP would back off for as long as the outage has lasted, whereas a new connection

@@ -1,6 +1,5 @@
 package dev.starling.cluster.tls;
 
-import javax.security.auth.x500.X500Principal;
 import dev.starling.cluster.NodeException;
 import dev.starling.platform.Platform;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 import java.util.Map;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * The shared secret of a cluster or group without certificates: 128 random bits, written as 32

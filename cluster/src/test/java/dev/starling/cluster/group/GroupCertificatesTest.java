@@ -1,7 +1,5 @@
 package dev.starling.cluster.group;
 
-import dev.starling.cluster.tls.TlsCredential;
-import dev.starling.cluster.tls.Token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,7 +12,9 @@ import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.tls.Role;
 import dev.starling.cluster.tls.SiteCertificates;
+import dev.starling.cluster.tls.TlsCredential;
 import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.cluster.tls.Token;
 import dev.starling.group.MemberSettings;
 import dev.starling.learning.external.BufferTrainer;
 import dev.starling.learning.external.HeaderWord;

@@ -1,6 +1,5 @@
 package dev.starling.cluster.group;
 
-import dev.starling.cluster.tls.Token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import dev.starling.cluster.NodeException;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.aeron.TransportChoice;
+import dev.starling.cluster.tls.Token;
 import dev.starling.group.MemberSettings;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -74,7 +74,8 @@ class MemberPortTest {
   void shouldFindAMemberAtTheLastPortInTheFirstSearch() throws IOException {
     int last = GroupSettings.ports(BIND.port())[63];
     try (ServerSocket member = new ServerSocket(last, 1, InetAddress.getByName(BIND.host()));
-        PeerFinder finder = new PeerFinder(SETTINGS, Token.random(), BIND.toString(), (node, timeout) -> {})) {
+        PeerFinder finder =
+            new PeerFinder(SETTINGS, Token.random(), BIND.toString(), (node, timeout) -> {})) {
       assertThat(finder.search()).containsExactly(BIND.host() + ":" + last);
     }
   }

@@ -1,12 +1,12 @@
 package dev.starling.cluster.site;
 
-import dev.starling.cluster.tls.Token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.starling.cluster.tls.Role;
 import dev.starling.cluster.tls.SiteCertificates;
+import dev.starling.cluster.tls.Token;
 import dev.starling.federation.SiteRequest;
 import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

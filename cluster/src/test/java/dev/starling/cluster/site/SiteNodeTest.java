@@ -1,6 +1,5 @@
 package dev.starling.cluster.site;
 
-import dev.starling.cluster.tls.Token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -11,6 +10,7 @@ import dev.starling.cluster.joining.SiteFoundException;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.tls.Role;
 import dev.starling.cluster.tls.SiteCertificates;
+import dev.starling.cluster.tls.Token;
 import dev.starling.site.Answer;
 import dev.starling.site.LinkMessage;
 import dev.starling.site.Question;

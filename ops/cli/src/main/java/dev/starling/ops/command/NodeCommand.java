@@ -1,6 +1,5 @@
 package dev.starling.ops.command;
 
-import dev.starling.cluster.tls.TlsCredential;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValueFactory;
 import dev.starling.cluster.AdvertisedAddress;
@@ -498,7 +497,8 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
     NodeSettings.requireClusterName(clusterName);
     String host = host();
     Optional<HostPort> outside = advertised().map(AdvertisedAddress::control);
-    Credentials credentials = new Credentials(TlsCredential.orToken(tls.settings().or(() -> TlsSettings.in(site))));
+    Credentials credentials =
+        new Credentials(TlsCredential.orToken(tls.settings().or(() -> TlsSettings.in(site))));
     credentials.requireOfSite(host, outside.map(HostPort::host).orElse(host));
     return new SiteNode.Settings(
         new SiteDirectory(site, SystemEpochClock.INSTANCE, RunningSite.EXPORTS),

@@ -1,6 +1,5 @@
 package dev.starling.ops.command;
 
-import dev.starling.cluster.tls.TlsCredential;
 import dev.starling.cluster.Futures;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
@@ -303,7 +302,8 @@ public final class TrainCommand extends TrainingCommand {
     SitesRequest request = options.sitesRequest(selection.selection());
     console.warn(request.config().own().warnings(RunCommand.SITES));
     JvmFlags.require();
-    Credentials credentials = new Credentials(TlsCredential.orToken(standing.identity(request.config().own())));
+    Credentials credentials =
+        new Credentials(TlsCredential.orToken(standing.identity(request.config().own())));
     Party self = Party.ofCommand(credentials, Versions.starling(), standing.name);
     try (KnownSites sites =
         new KnownSites(self, HostPort.parse(standing.node, NodePorts.DEFAULT_CONTROL))) {

@@ -1,6 +1,5 @@
 package dev.starling.ops.options;
 
-import dev.starling.cluster.tls.TlsCredential;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
@@ -8,6 +7,7 @@ import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.site.Credentials;
 import dev.starling.cluster.site.Party;
+import dev.starling.cluster.tls.TlsCredential;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.sites.KnownSites;
 import dev.starling.ops.terminal.ShellWord;
@@ -68,7 +68,8 @@ public final class ClusterOption {
   /** Connects to the site given by {@code --cluster}, and finds the others. */
   public KnownSites sites() {
     return new KnownSites(
-        Party.ofCommand(new Credentials(TlsCredential.orToken(tls.settings())), Versions.starling(), name),
+        Party.ofCommand(
+            new Credentials(TlsCredential.orToken(tls.settings())), Versions.starling(), name),
         HostPort.parse(node, NodePorts.DEFAULT_CONTROL));
   }
 
