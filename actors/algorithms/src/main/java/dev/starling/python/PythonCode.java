@@ -1,9 +1,12 @@
 package dev.starling.python;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A reference to an object in a user's Python code: {@code python:FILE:NAME[?OPTIONS]}. Parsing it
@@ -40,6 +43,21 @@ public record PythonCode(Path file, String name, String options) {
 
   public PythonCode withFile(Path other) {
     return new PythonCode(other, name, options);
+  }
+
+  /**
+   * Returns the file, and the modules in or below its directory that its import statements name,
+   * also indirectly. Runs none of them. A pickle holds such modules itself.
+   *
+   * @throws PythonException if there is no Python to parse a source file
+   */
+  public List<Path> files() {
+    if (!file.toString().endsWith(".py") || !Files.isRegularFile(file)) {
+      return List.of(file);
+    }
+    try (PythonWorker worker = PythonWorker.acquire("environment")) {
+      return Stream.of(worker.call("sources", file.toString()).split("\0")).map(Path::of).toList();
+    }
   }
 
   /** Returns the text that {@link #parse} reads. */

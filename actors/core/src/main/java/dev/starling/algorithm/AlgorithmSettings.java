@@ -84,6 +84,11 @@ public record AlgorithmSettings(
     return setting.fallback().map(this::getDouble).orElse(setting.defaultValue());
   }
 
+  /** Returns a copy that finds the same algorithm under another name. */
+  public AlgorithmSettings named(String newName) {
+    return new AlgorithmSettings(newName, timing, values, mixing, compression, attack);
+  }
+
   /** Returns a copy with another aggregation rule. */
   public AlgorithmSettings mixedBy(String newMixing) {
     return new AlgorithmSettings(name, timing, values, newMixing, compression, attack);

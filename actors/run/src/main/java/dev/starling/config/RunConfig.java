@@ -11,6 +11,7 @@ import dev.starling.data.SourceSpec;
 import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.python.PythonCode;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.ModelFinder;
@@ -319,8 +320,12 @@ public final class RunConfig {
             .collect(Collectors.joining(", "));
     files.put(name, run.data().here().files());
     for (String key : List.of("run.topology", "run.model", "churn.trace", "data.split")) {
-      files.put(key + " = " + text(key), FilePaths.named(key, text(key)).stream().toList());
+      files.put(
+          key + " = " + text(key),
+          FilePaths.named(key, text(key)).map(List::of).orElseGet(() -> codeOf(text(key))));
     }
+    files.put(
+        "algorithm.name = " + text("algorithm.name"), codeOf(run.gossip().algorithm().name()));
     if (!run.from().isEmpty()) {
       ModelFinder model = ModelFinder.of(Path.of(run.from()));
       files.put(
@@ -329,6 +334,16 @@ public final class RunConfig {
     }
     files.values().removeIf(List::isEmpty);
     return files;
+  }
+
+  /** Returns the files of a user's model or algorithm; none for any other name. */
+  private static List<Path> codeOf(String name) {
+    if (name.startsWith(AlgorithmSettings.CLASS_PREFIX)) {
+      return ClassFiles.of(name.substring(AlgorithmSettings.CLASS_PREFIX.length()));
+    }
+    return PythonCode.isNamedBy(name)
+        ? PythonCode.parse(FilePaths.absolute("run.model", name)).files()
+        : List.of();
   }
 
   /** Returns the settings that have no effect under a command. */

@@ -21,6 +21,7 @@ import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.model.ModelTraits;
+import dev.starling.python.PythonCode;
 import dev.starling.run.shard.TablePlan;
 import dev.starling.saved.DataPlan;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -171,6 +172,17 @@ public record RunDescription(
               + " compresses them; choose none, or swift in place of "
               + gossip.algorithmName());
     }
+  }
+
+  /**
+   * Returns the Python code of the model and of the algorithm. Nothing else in a run is executed or
+   * unpickled without one of the two, so a node that refuses code need check only these.
+   */
+  public List<PythonCode> pythonCode() {
+    return Stream.of(model, gossip.algorithm().name())
+        .filter(PythonCode::isNamedBy)
+        .map(PythonCode::parse)
+        .toList();
   }
 
   /** Returns whether the run is pipeline-parallel, so that a learner holds only some layers. */
@@ -478,6 +490,7 @@ public record RunDescription(
    * @param timeoutSeconds retransmission timeout of exchanges and rounds; 0 to measure it
    * @param control what the nodes' controllers may choose between machines
    */
+  @RecordBuilder
   public record Gossip(
       String protocol,
       String capacity,
@@ -486,7 +499,8 @@ public record RunDescription(
       GossipMixingRule mixing,
       AlgorithmSettings algorithm,
       double timeoutSeconds,
-      ControlSettings control) {
+      ControlSettings control)
+      implements RunDescriptionGossipBuilder.With {
     public Gossip {
       Keys.PROTOCOL.require(protocol);
       Keys.CAPACITY.require(capacity);

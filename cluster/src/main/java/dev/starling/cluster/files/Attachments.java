@@ -1,7 +1,10 @@
 package dev.starling.cluster.files;
 
+import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.data.DataException;
 import dev.starling.data.Digests;
+import dev.starling.data.SourceSpec;
+import dev.starling.python.PythonCode;
 import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelFinder;
 import java.io.IOException;
@@ -20,15 +23,17 @@ import java.util.stream.Collectors;
 
 /**
  * The files other than data that a run names, which a node can get from the submitter: the starting
- * model, a DL4J network, an edge list and a schema. Stateless.
+ * model, a DL4J network, Python code, an edge list, partitions and a schema. Stateless.
  */
 final class Attachments {
   private static final String FROM = "from";
   private static final String NETWORK = "network";
   private static final String EDGES = "edges";
+  private static final String PARTITIONS = "partitions";
   private static final String SCHEMA = "schema";
   private static final Pattern NETWORK_PATH = Pattern.compile("(?<=^dl4j:)[^?]+");
   private static final Pattern EDGES_PATH = Pattern.compile("(?<=^edges:|^directed-edges:).+");
+  private static final Pattern PARTITIONS_PATH = Pattern.compile("(?<=^file:).+");
 
   private Attachments() {}
 
@@ -46,7 +51,19 @@ final class Attachments {
                 files.put(kind + "/" + path.getFileName(), path);
               }
             });
+    for (PythonCode code : run.pythonCode()) {
+      code.files().stream()
+          .filter(Files::isRegularFile)
+          .forEach(file -> files.put(nameOf(file, code, run), file));
+    }
     return files;
+  }
+
+  /** Keeps the layout that imports rely on. Code from one directory shares a folder. */
+  private static String nameOf(Path file, PythonCode code, RunDescription run) {
+    Path directory = code.file().resolveSibling("");
+    boolean isFirst = directory.equals(run.pythonCode().get(0).file().resolveSibling(""));
+    return (isFirst ? "code/" : "more-code/") + directory.relativize(file);
   }
 
   private static boolean isArchive(Path model) {
@@ -55,7 +72,7 @@ final class Attachments {
   }
 
   static boolean areNamedBy(RunDescription run) {
-    return !paths(run).isEmpty();
+    return !paths(run).isEmpty() || !run.pythonCode().isEmpty();
   }
 
   /**
@@ -102,12 +119,34 @@ final class Attachments {
             case NETWORK -> moved.withModel(NETWORK_PATH.matcher(run.model()).replaceFirst(quoted));
             case EDGES ->
                 moved.withTopology(EDGES_PATH.matcher(run.topology()).replaceFirst(quoted));
+            case PARTITIONS ->
+                moved.withData(
+                    moved
+                        .data()
+                        .withSplit(
+                            PARTITIONS_PATH.matcher(run.data().split()).replaceFirst(quoted)));
             case SCHEMA ->
-                moved.withData(run.data().withSource(run.data().source().with(SCHEMA, path)));
+                moved.withData(moved.data().withSource(run.data().source().with(SCHEMA, path)));
             default -> moved;
           };
     }
-    return moved;
+    AlgorithmSettings algorithm = run.gossip().algorithm();
+    return moved
+        .withModel(relocated(moved.model(), run, copies))
+        .withGossip(
+            run.gossip().withAlgorithm(algorithm.named(relocated(algorithm.name(), run, copies))));
+  }
+
+  /**
+   * Returns the name of a model or an algorithm with the copy of its Python file, if it has one.
+   */
+  private static String relocated(String name, RunDescription run, Map<String, Path> copies) {
+    if (!PythonCode.isNamedBy(name)) {
+      return name;
+    }
+    PythonCode code = PythonCode.parse(name);
+    return code.withFile(copies.getOrDefault(nameOf(code.file(), code, run), code.file()))
+        .toString();
   }
 
   private static Map<String, Path> paths(RunDescription run) {
@@ -118,12 +157,15 @@ final class Attachments {
             find(NETWORK_PATH, run.model()),
             EDGES,
             find(EDGES_PATH, run.topology()),
+            PARTITIONS,
+            find(PARTITIONS_PATH, run.data().split()),
             SCHEMA,
             run.data().source().option(SCHEMA))
         .entrySet()
         .stream()
         .filter(named -> !named.getValue().isEmpty())
-        .collect(Collectors.toMap(Map.Entry::getKey, named -> Path.of(named.getValue())));
+        .collect(
+            Collectors.toMap(Map.Entry::getKey, named -> SourceSpec.pathOfUser(named.getValue())));
   }
 
   private static String find(Pattern pattern, String text) {

@@ -12,6 +12,7 @@ import dev.starling.cluster.NodeException;
 import dev.starling.cluster.files.FileMessage.FileEntry;
 import dev.starling.cluster.files.FileMessage.NewerCheckpoint;
 import dev.starling.cluster.files.FileMessage.Store;
+import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
 import dev.starling.run.RunDescription;
 import java.io.ByteArrayOutputStream;
@@ -32,17 +33,23 @@ import java.util.stream.StreamSupport;
 
 /** Serves a node's files, and fetches those of a run that the node lacks. Thread-safe. */
 public final class NodeFiles {
+  private static final String REFUSAL =
+      "the run has Python code, which this node refuses: use a built-in model and algorithm, or ask the node's owner for 'starling node --submitted-code accept'";
+
   private final ActorSystem<?> system;
   private final FileServer server;
   private final NodeAttachments attachments;
   private final DataReceiver data;
+  private final boolean acceptsCode;
   private final Set<String> silentPeers = ConcurrentHashMap.newKeySet();
   private CompletableFuture<Void> lastFetch = CompletableFuture.completedFuture(null);
 
   /** This node's version of the latest run's data source, by the submitter's. */
   private volatile Map<SourceSpec, SourceSpec> localSources = Map.of();
 
-  private NodeFiles(ActorSystem<?> system, FileServer server, DataReceiver data) {
+  private NodeFiles(
+      ActorSystem<?> system, FileServer server, DataReceiver data, boolean acceptsCode) {
+    this.acceptsCode = acceptsCode;
     this.data = data;
     this.system = system;
     this.server = server;
@@ -52,14 +59,20 @@ public final class NodeFiles {
   /**
    * @param folder the node's data directory
    * @param isShared whether submitters may download from it
+   * @param acceptsCode whether a run may have Python code
    */
   public static NodeFiles start(
-      ActorSystem<?> system, Optional<Path> folder, boolean isShared, DataCache cache) {
+      ActorSystem<?> system,
+      Optional<Path> folder,
+      boolean isShared,
+      boolean acceptsCode,
+      DataCache cache) {
     FileServer server =
         FileServer.startOnNode(
             system,
             folder.filter(any -> isShared).map(root -> new SharedFolder(root, cache.root())));
-    NodeFiles files = new NodeFiles(system, server, new DataReceiver(server, folder, cache));
+    NodeFiles files =
+        new NodeFiles(system, server, new DataReceiver(server, folder, cache), acceptsCode);
     cache.deletePartial();
     Adapter.toClassic(system).registerOnTermination((Runnable) cache::deletePartial);
     Adapter.toClassic(system).registerOnTermination((Runnable) files.attachments::deleteDownloads);
@@ -70,8 +83,14 @@ public final class NodeFiles {
    * Calls {@code opener} with paths that this node can open; blocks. If an attachment is missing or
    * differs, fetches them all from the submitter, or from a peer, as a node that joins later must.
    * Keeps the paths if nobody has the attachments. Also fetches sent data.
+   *
+   * @throws IllegalArgumentException before any file is fetched or read, if the run has Python code
+   *     and this node refuses it. The code may also be a file that the node already has
    */
   public <T> T open(RunDescription run, Function<RunDescription, T> opener) {
+    if (!acceptsCode && !run.pythonCode().isEmpty()) {
+      throw ShareableText.attach(new IllegalArgumentException(REFUSAL), REFUSAL);
+    }
     silentPeers.clear();
     localSources = Map.of();
     if (!run.data().isSent()) {

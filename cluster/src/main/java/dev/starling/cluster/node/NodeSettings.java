@@ -34,6 +34,7 @@ import java.util.concurrent.CompletionStage;
  * @param data folder with the node's local data, and with shared data files that are not at the
  *     path given by a run; empty for none
  * @param sharesData whether submitters may download the files of that folder
+ * @param codeChoice the owner's choice for {@link #acceptsCode}; empty for the default
  * @param dataCache directory for the data that submitters send
  * @param dataCacheBytes the bound of this node's share of it; 0 forbids sent data
  * @param aeronDirectory directory for the media driver's files, preferably in memory
@@ -66,6 +67,7 @@ public record NodeSettings(
     int extraLanes,
     Optional<Path> data,
     boolean sharesData,
+    Optional<Boolean> codeChoice,
     Path dataCache,
     long dataCacheBytes,
     Path aeronDirectory,
@@ -116,6 +118,7 @@ public record NodeSettings(
         .host(host)
         .lanes(1)
         .data(Optional.empty())
+        .codeChoice(Optional.empty())
         .dataCache(DataCache.defaultRoot())
         .aeronDirectory(EmbeddedDriver.defaultParent())
         .mtu(DataPlane.DEFAULT_UDP_MTU_BYTES)
@@ -135,6 +138,14 @@ public record NodeSettings(
         .standing(false)
         .redactsErrors(false)
         .tls(Token.random());
+  }
+
+  /**
+   * Returns whether runs may have Python code. By default they may only where the token alone
+   * admits submitters, and the node has no data that the code could take.
+   */
+  public boolean acceptsCode() {
+    return codeChoice.orElse(data.isEmpty() && tls.certificates().isEmpty());
   }
 
   /** Returns whether the node is in its own seed list, or may be once DNS has caught up. */

@@ -203,6 +203,7 @@ final class NodeStart {
                       system,
                       settings.data(),
                       settings.sharesData(),
+                      settings.acceptsCode(),
                       new DataCache(
                           settings.dataCache(),
                           settings.cluster() + "-" + settings.name(),

@@ -7,6 +7,7 @@ import dev.starling.data.HeapFullException;
 import dev.starling.data.MissingDataException;
 import dev.starling.data.ShareableText;
 import dev.starling.data.UnknownDataException;
+import dev.starling.python.PythonException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
@@ -38,6 +39,12 @@ final class ErrorLine {
   /** Returns the text that other machines may be told; empty if {@code fault} declares none. */
   static Optional<String> shareable(Throwable fault) {
     Throwable cause = unwrapped(fault);
+    for (Throwable each = cause; each != null; each = each.getCause()) {
+      if (each instanceof PythonException) {
+        // The node runs the submitter's code, which could send whatever a traceback may quote.
+        return Optional.of(each.getMessage());
+      }
+    }
     // The JVM and the transport write these messages, and neither reads the files of a run.
     boolean isOfMachine = cause instanceof OutOfMemoryError || cause instanceof DataPlaneException;
     return isOfMachine ? Optional.of(of(cause)) : ShareableText.of(cause);

@@ -215,6 +215,49 @@ class FileServerTest {
     }
   }
 
+  @Test
+  void shouldSendPythonFilesWithTheModulesThatTheyImportAndNothingElse() throws IOException {
+    write("a/layers/__init__.py", "from . import dense");
+    write("a/layers/dense.py", "import os, net\ndef late():\n  from ..layers.none import x");
+    write("a/tools/sizes.py", "from .units import *");
+    write("a/tools/units.py", "this is no Python");
+    write("a/unused.py", "");
+    write("a/secret.txt", "");
+    write("b/layers.py", "");
+    String net = "import layers\nfrom tools import sizes\n# import unused\nraise SystemExit";
+    RunDescription plain = withEdges(write("edges.txt", "0 1"));
+    RunDescription run =
+        withCode(plain, write("a/net.py", net), write("b/rule.py", "import layers"))
+            .withData(plain.data().withSplit("file:" + write("rows.json", "[[0]]")));
+    NodeAttachments first = new NodeAttachments(new FileServer(Optional.empty(), () -> 0));
+    RunDescription onAnotherDisk =
+        withCode(run, here.resolve("a/net.py"), here.resolve("b/rule.py"));
+
+    RunDescription local = first.open(onAnotherDisk, List.of(submitter(run)), same -> same);
+
+    assertThat(Attachments.of(local))
+        .containsOnlyKeys(
+            "code/net.py",
+            "code/layers/__init__.py",
+            "code/layers/dense.py",
+            "code/tools/sizes.py",
+            "code/tools/units.py",
+            "more-code/rule.py",
+            "more-code/layers.py",
+            "edges/edges.txt",
+            "partitions/rows.json")
+        .allSatisfy((name, copy) -> assertThat(copy.startsWith(disk)).as(name).isFalse());
+    assertThat(local.model()).endsWith("/code/net.py:make?loss=hinge");
+    first.deleteDownloads();
+  }
+
+  private static RunDescription withCode(RunDescription run, Path model, Path algorithm) {
+    return run.withModel("python:" + model + ":make?loss=hinge")
+        .withGossip(
+            run.gossip()
+                .withAlgorithm(run.gossip().algorithm().named("python:" + algorithm + ":Rule")));
+  }
+
   private static RunDescription withEdges(Path file) {
     return RunConfig.load(Optional.empty(), List.of("data.source=digits"))
         .describe()

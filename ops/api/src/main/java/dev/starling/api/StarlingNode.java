@@ -157,6 +157,7 @@ public final class StarlingNode implements AutoCloseable {
         .standing(!joins.isEmpty())
         .joins(joins)
         .redactsErrors(!joins.isEmpty())
+        .codeChoice(Optional.of(joins.isEmpty()))
         .build();
   }
 

@@ -35,7 +35,7 @@ class DoctorCommandTest {
     Capture answer = Capture.of("doctor", "--aeron-directory", "/no/such", "--format", "json");
     JsonNode root = new ObjectMapper().readTree(answer.out());
     assertThat(root.get("faults").asInt()).isPositive();
-    assertThat(root.get("checks")).hasSize(19);
+    assertThat(root.get("checks")).hasSize(20);
     assertThat(root.get("checks"))
         .anySatisfy(
             check -> {

@@ -192,6 +192,19 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
   private String dataCacheSize;
 
   @Option(
+      names = "--submitted-code",
+      paramLabel = "accept|refuse",
+      description =
+          "Whether runs may have Python code, which has all rights of the node's user. Default:"
+              + " refuse with certificates or --data, else accept. A site always refuses.")
+  private SubmittedCode submittedCode;
+
+  private enum SubmittedCode {
+    ACCEPT,
+    REFUSE
+  }
+
+  @Option(
       names = "--site",
       paramLabel = "DIR",
       description =
@@ -474,6 +487,7 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
         .extraLanes(byDefault.map(LaneCount::extraLanes).orElse(0))
         .data(Optional.ofNullable(data))
         .sharesData(sharesData)
+        .codeChoice(Optional.ofNullable(submittedCode).map(SubmittedCode.ACCEPT::equals))
         .dataCache(dataCache == null ? DataCache.defaultRoot() : dataCache)
         .dataCacheBytes(dataCacheBytes())
         .awaitsSeeds(!endsWithInput)
@@ -489,9 +503,9 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
   }
 
   private SiteNode.Settings siteSettings(String clusterName, List<HostPort> found) {
-    if (data != null || fullErrors) {
+    if (data != null || fullErrors || submittedCode == SubmittedCode.ACCEPT) {
       throw new IllegalArgumentException(
-          (fullErrors ? "--full-errors" : "--data")
+          (fullErrors ? "--full-errors" : data != null ? "--data" : "--submitted-code accept")
               + " trusts the submitter, and cannot be combined with --site");
     }
     NodeSettings.requireClusterName(clusterName);

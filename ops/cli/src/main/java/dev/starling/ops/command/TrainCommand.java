@@ -20,6 +20,7 @@ import dev.starling.config.Hardware;
 import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.config.Sharding;
+import dev.starling.data.SourceKind;
 import dev.starling.keys.Keys;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.SiteSelectionOptions;
@@ -430,13 +431,16 @@ public final class TrainCommand extends TrainingCommand {
     return run.execute().number();
   }
 
-  /** Applies {@code --send-data}, which a resumed run remembers. */
+  /**
+   * Applies {@code --send-data}, which a resumed run remembers, and which data from Python imply.
+   */
   private TrainRequest withSender(TrainRequest request) {
+    SourceKind kind = request.run().data().source().kind();
     boolean sends =
         standing != null
             && !options.isDryRun()
-            && (standing.sendsData || options.resumesSentData())
-            && request.run().data().source().kind().namesFiles();
+            && (standing.sendsData || options.resumesSentData() || kind == SourceKind.DATASET)
+            && kind.namesFiles();
     return sends ? request.sendingDataFrom(reach(request.config()).address()) : request;
   }
 

@@ -17,6 +17,8 @@ import dev.starling.params.OpenBlas;
 import dev.starling.params.ParameterVector;
 import dev.starling.platform.Platform;
 import dev.starling.platform.SystemFiles;
+import dev.starling.python.PythonException;
+import dev.starling.python.PythonWorker;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -72,7 +74,20 @@ public final class MachineReader {
           NodeStrength.measure(wanted.bind().orElse("127.0.0.1"), SystemNanoClock.INSTANCE);
       findings.add(Finding.ok("for stages", strength.text()));
     }
+    findings.add(python());
     return findings;
+  }
+
+  private static Finding python() {
+    try (PythonWorker worker = PythonWorker.acquire("environment")) {
+      return Finding.ok("python", PythonWorker.interpreter() + " is " + worker.call("versions"));
+    } catch (PythonException unfit) {
+      return Finding.warning(
+          "python",
+          unfit.getMessage(),
+          "only Python code needs it: pip install torch numpy, or choose another Python with "
+              + PythonWorker.VARIABLE);
+    }
   }
 
   private static Java java() {

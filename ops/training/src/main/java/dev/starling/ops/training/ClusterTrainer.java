@@ -62,7 +62,9 @@ public record ClusterTrainer(
   public void train(
       RunAssembly assembly, RunDirectory directory, RunObserver rows, Consumer<Outcome> finished)
       throws InterruptedException {
-    NodeSettings settings = nodeSettings(request.config(), lanes(driverParent(request.config())));
+    NodeSettings settings =
+        nodeSettings(request.config(), lanes(driverParent(request.config())))
+            .withCodeChoice(Optional.of(!request.run().pythonCode().isEmpty()));
     // Close the recordings after the node, because lanes write to them until it has stopped.
     try (FollowedRun followed = new FollowedRun(request, console, interruption);
         Recording recording =
