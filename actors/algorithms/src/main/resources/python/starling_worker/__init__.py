@@ -74,6 +74,9 @@ class BaseSession:
         self.shared: list[mmap.mmap] = []
         self._files: list[Any] = []
 
+    def _close(self) -> None:
+        """Ends the session. Java does not wait for it."""
+
     def _share(self, size: bytes) -> str:
         # Not every build of Python has os.memfd_create.
         descriptor = ctypes.CDLL(None, use_errno=True).memfd_create(b"starling", 1)  # MFD_CLOEXEC
@@ -117,10 +120,12 @@ def main() -> None:
         pass  # Only a head start: opening a session repeats the import, and reports the error.
     while True:
         method, argument = channel.receive()
+        if method == "_close":
+            # An exception ends the process, which is then unfit for another session.
+            session = getattr(session, method)()
+            continue
         try:
-            if method == "_close":
-                session = None
-            elif method == "_open":
+            if method == "_open":
                 channel.write(b"\0")
                 session = importlib.import_module(role).Session(channel)
                 channel.send(None)

@@ -6,7 +6,7 @@ public enum ModelTraits {
   LINEAR,
   MLP,
   TABULAR,
-  /** A convolutional network, a DL4J network, a user's class, or an unknown name. */
+  /** A convolutional network, a DL4J or PyTorch network, a user's class, or an unknown name. */
   OTHER;
 
   /** Returns the traits of a model name, such as {@code mlp:64}. */

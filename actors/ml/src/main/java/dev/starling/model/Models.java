@@ -2,6 +2,7 @@ package dev.starling.model;
 
 import dev.starling.data.NearestName;
 import dev.starling.learning.stage.StageCut;
+import dev.starling.python.PythonCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -9,7 +10,8 @@ import java.util.ServiceLoader;
 /** Resolves the model names of a run. The package documentation lists them. */
 public final class Models {
   private static final List<String> KINDS =
-      List.of("linear", "logistic", "softmax", "mlp", "tabular", "lenet", "dl4j", "class");
+      List.of(
+          "linear", "logistic", "softmax", "mlp", "tabular", "lenet", "dl4j", "python", "class");
 
   private static final List<String> LENETS = List.of("lenet", "lenet:dl4j");
   private static final int[] NONE = {};
@@ -30,6 +32,7 @@ public final class Models {
       case "mlp" -> MlpSpec.parse(rest);
       case "tabular" -> TabularSpec.parse(spec);
       case "class" -> UserModelSpec.load(rest);
+      case "python" -> new TorchSpec(PythonCode.parse(spec), "");
       default ->
           family(kind)
               .map(family -> family.parse(kind, rest))
@@ -46,6 +49,9 @@ public final class Models {
   public static ModelSpec restore(String spec, String definition) {
     if (definition.isEmpty()) {
       return parse(spec);
+    }
+    if (PythonCode.isNamedBy(spec)) {
+      return new TorchSpec(PythonCode.parse(spec), definition);
     }
     String kind = spec.split(":", 2)[0];
     return family(kind)
@@ -128,7 +134,7 @@ public final class Models {
                   + "'"
                   + NearestName.question(spec.split(":", 2)[0], KINDS)
                   + "; known: linear, logistic, softmax, mlp:WIDTH[,WIDTH…][:relu|:tanh], lenet,"
-                  + " tabular[:WIDTH,…], dl4j:FILE and class:NAME");
+                  + " tabular[:WIDTH,…], dl4j:FILE, python:FILE.py:NAME and class:NAME");
     };
   }
 

@@ -17,6 +17,7 @@
  *       with dropout</td></tr>
  *   <tr><td>{@code lenet}</td><td>classification</td><td>a CNN for square images</td></tr>
  *   <tr><td>{@code dl4j:FILE}</td><td>both</td><td>a network saved by DL4J</td></tr>
+ *   <tr><td>{@code python:FILE:NAME}</td><td>both</td><td>a PyTorch module</td></tr>
  *   <tr><td>{@code class:NAME}</td><td>custom</td><td>a public class that implements {@code Model},
  *       with a public constructor {@code (int features, int classes, int maxBatch)}</td></tr>
  * </table>

@@ -48,7 +48,7 @@ final class ModelArchive {
                     .formatted(zip, models.length == 0 ? "no" : "more than one")
                 + " directory");
       }
-      SavedModel found = SavedModel.open(models[0]);
+      SavedModel found = SavedModel.read(models[0]);
       return new SavedModel(zip, found.description(), found.theta());
     } catch (IOException error) {
       throw new DataException(zip + " cannot be read: " + IoErrors.reason(error), error);

@@ -8,6 +8,7 @@ import dev.starling.model.Layer;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
 import dev.starling.model.Models;
+import dev.starling.model.TorchModel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -83,6 +84,11 @@ public record ModelDescription(
         starling, model, parameters, embeddings, layers, definition, data, columns);
   }
 
+  ModelDescription withModel(String name) {
+    return new ModelDescription(
+        starling, name, parameters, embeddings, layers, definition, data, profile);
+  }
+
   /**
    * Describes the model named {@code model} for data with the given schema.
    *
@@ -103,7 +109,7 @@ public record ModelDescription(
           made.parameters(),
           embeddings,
           Models.layers(made),
-          spec.definition(),
+          made instanceof TorchModel module ? module.layout() : spec.definition(),
           data,
           List.of());
     }

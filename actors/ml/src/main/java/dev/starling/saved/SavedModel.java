@@ -3,6 +3,8 @@ package dev.starling.saved;
 import dev.starling.data.DataException;
 import dev.starling.model.Model;
 import dev.starling.model.Models;
+import dev.starling.python.PythonCode;
+import dev.starling.python.StoredCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,8 +25,40 @@ public record SavedModel(Path file, ModelDescription description, float[] theta)
    *     or a zip with {@code model.npy} and {@code model.json}
    * @throws DataException with a one-line message that names the file, if the model is missing or
    *     corrupt, or θ does not match its description
+   * @throws IllegalArgumentException if the model is Python code, unless the user trusts {@link
+   *     StoredCode}
    */
   public static SavedModel open(Path named) {
+    return open(named, null);
+  }
+
+  /**
+   * Like {@link #open(Path)}, but a PyTorch model gets the code that the user names.
+   *
+   * @param model the user's name of the model, or null; has no effect unless both models are Python
+   *     code
+   */
+  public static SavedModel open(Path named, String model) {
+    SavedModel saved = read(named);
+    ModelDescription description = saved.description;
+    if (!PythonCode.isNamedBy(description.model())) {
+      return saved;
+    }
+    if (model != null && PythonCode.isNamedBy(model)) {
+      description = description.withModel(model);
+    } else {
+      StoredCode.requireTrust(
+          named, description.model(), "name the code with --model python:FILE.py:NAME, or ");
+    }
+    requireItsOwnLayers(description);
+    return new SavedModel(saved.file, description, saved.theta);
+  }
+
+  /**
+   * Like {@link #open(Path)}, but neither runs nor refuses Python code. The caller must not create
+   * the model, unless it has written the model itself.
+   */
+  public static SavedModel read(Path named) {
     if (ModelArchive.is(named)) {
       return ModelArchive.open(named);
     }
@@ -46,7 +80,7 @@ public record SavedModel(Path file, ModelDescription description, float[] theta)
    * be gone.
    */
   public String kind() {
-    if (description.definition().isEmpty()) {
+    if (description.definition().isEmpty() || PythonCode.isNamedBy(description.model())) {
       return description.model();
     }
     Path holding = ModelArchive.is(file) ? file : ModelFinder.of(file).description().orElse(file);
@@ -83,7 +117,9 @@ public record SavedModel(Path file, ModelDescription description, float[] theta)
   private static ModelDescription readDescription(Path file) {
     try {
       ModelDescription read = ModelJson.read(Files.readString(file, StandardCharsets.UTF_8));
-      requireItsOwnLayers(read);
+      if (!PythonCode.isNamedBy(read.model())) {
+        requireItsOwnLayers(read);
+      }
       return read;
     } catch (IOException e) {
       throw new DataException(file + " cannot be read: " + e, e);

@@ -26,7 +26,7 @@ public record BaselineKey(String hex) {
   private static final int METHOD = 2;
 
   /** Prefixes of user-defined models, which can change without the key changing. */
-  private static final List<String> USER_MODELS = List.of("class:", "dl4j:");
+  private static final List<String> USER_MODELS = List.of("class:", "dl4j:", "python:");
 
   private static final int DIGEST_BYTES = 16;
 

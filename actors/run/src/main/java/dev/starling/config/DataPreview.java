@@ -85,7 +85,7 @@ final class DataPreview {
   /** Returns the schema of the model that the run continues; null for a new model. */
   DataSchema knownSchema() {
     String from = FilePaths.absolute(Keys.FROM.name(), settings.get(Keys.FROM));
-    return from.isEmpty() ? null : SavedModel.open(Path.of(from)).description().data();
+    return from.isEmpty() ? null : SavedModel.read(Path.of(from)).description().data();
   }
 
   boolean isSharded() {

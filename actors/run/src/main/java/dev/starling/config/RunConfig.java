@@ -15,6 +15,7 @@ import dev.starling.python.PythonCode;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.ModelFinder;
+import dev.starling.stored.RunMigration;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,7 +80,10 @@ public final class RunConfig {
    * @throws RunConfigException with a one-line message if the configuration is invalid
    */
   public static RunConfig load(Optional<Path> file, List<String> overrides) {
-    RunConfig config = loadToEvaluate(file, overrides);
+    List<Config> layers = SettingLayers.read(file, overrides);
+    file.filter(RunMigration::isConfigOfRun)
+        .ifPresent(stored -> SettingLayers.requireTrust(stored, layers));
+    RunConfig config = of(layers, Optional.empty());
     if (SourceSpec.parse(config.text(Keys.SOURCE.name())).has(ReadingVersion.OPTION)) {
       throw config.settings.refused(
           Keys.SOURCE.name(),
@@ -92,7 +96,9 @@ public final class RunConfig {
    * Like {@link #load}, but the source may name the rules by which an old model's data were read.
    */
   public static RunConfig loadToEvaluate(Optional<Path> file, List<String> overrides) {
-    return of(SettingLayers.read(file, overrides), Optional.empty());
+    List<Config> layers = SettingLayers.read(file, overrides);
+    file.ifPresent(stored -> SettingLayers.requireTrust(stored, layers));
+    return of(layers, Optional.empty());
   }
 
   /**
@@ -107,6 +113,7 @@ public final class RunConfig {
   /** Like {@link #open(RunDirectory)}, and fetches data that are no longer on this machine. */
   public static RunConfig open(RunDirectory directory, DataDownload download) {
     Config stored = SettingLayers.readStored(directory);
+    SettingLayers.requireTrust(directory.config(), List.of(stored));
     List<DerivedValue> recorded = new ArrayList<>();
     stored
         .entrySet()

@@ -32,6 +32,7 @@ import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.keys.Key;
 import dev.starling.model.ModelTraits;
+import dev.starling.python.PythonCode;
 import java.util.List;
 import java.util.Optional;
 
@@ -103,6 +104,10 @@ final class RunRules {
   }
 
   private static Choice<String> model(Inputs in) {
+    if (in.stated(MODEL).filter(PythonCode::isNamedBy).isPresent()) {
+      // The user's code takes the place of any that the saved model names.
+      return null;
+    }
     Optional<String> saved = in.data().savedModel(in.get(FROM));
     if (saved.isPresent()) {
       return Choice.of(saved.get(), "the model that run.from names");

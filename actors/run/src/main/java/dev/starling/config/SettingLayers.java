@@ -12,6 +12,8 @@ import com.typesafe.config.ConfigValueType;
 import dev.starling.data.NearestName;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.python.PythonCode;
+import dev.starling.python.StoredCode;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.stored.RunMigration;
 import java.nio.file.Files;
@@ -98,6 +100,22 @@ final class SettingLayers {
   /** Reads the configuration of a stored run. */
   static Config readStored(RunDirectory directory) {
     return RunMigration.ofRun(resolved(parse(directory.config())));
+  }
+
+  /**
+   * Refuses Python code that only a stored run's file names, unless the user trusts it.
+   *
+   * @param layers that file, and then the user's overrides
+   */
+  static void requireTrust(Path file, List<Config> layers) {
+    Config merged = merge(layers);
+    for (String key : List.of(Keys.MODEL.name(), AlgorithmKeys.NAME)) {
+      String value = textIn(merged, key).orElse("");
+      if (value.contains(PythonCode.PREFIX)
+          && layers.stream().skip(1).allMatch(layer -> textIn(layer, key).isEmpty())) {
+        StoredCode.requireTrust(file, value, "");
+      }
+    }
   }
 
   private static Config readFile(Path file) {

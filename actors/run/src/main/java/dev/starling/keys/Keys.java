@@ -111,7 +111,7 @@ public final class Keys {
       text("run.model", "mlp:64")
           .help(
               "The model: linear, logistic, softmax, mlp:WIDTH[,WIDTH...][:relu|:tanh],"
-                  + " tabular[:WIDTH,...] for the best result on a table, lenet, dl4j:FILE for a network saved by DL4J, or class:NAME for your own.",
+                  + " tabular[:WIDTH,...] for the best result on a table, lenet, dl4j:FILE for a network saved by DL4J, python:FILE.py:NAME for a PyTorch module, or class:NAME for your own.",
               "Wider layers add capacity, and bytes to each push. logistic is for two classes, and softmax"
                   + " is multinomial logistic regression. mlp is a multilayer perceptron with hidden layers of"
                   + " these widths, and ReLU unless tanh is given. lenet is a convolutional network for square"

@@ -7,6 +7,7 @@ import dev.starling.learning.settings.StepSchedule;
 import dev.starling.privacy.PrivacyBudget;
 import dev.starling.privacy.RdpAccountant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Settings of DP-SGD, one for each key of the section {@code privacy}.
@@ -112,7 +113,7 @@ public record PrivacySettings(
     if (!isEnabled()) {
       return;
     }
-    if (model.startsWith("class:") || model.startsWith("dl4j:") || model.startsWith("lenet")) {
+    if (Stream.of("class:", "dl4j:", "python:", "lenet").anyMatch(model::startsWith)) {
       throw refused("needs a built-in dense model: linear, logistic, softmax or mlp, not " + model);
     }
     if (stages > 1) {

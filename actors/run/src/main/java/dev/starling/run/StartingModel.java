@@ -2,6 +2,7 @@ package dev.starling.run;
 
 import dev.starling.data.DataException;
 import dev.starling.model.Models;
+import dev.starling.python.PythonCode;
 import dev.starling.saved.SavedModel;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -34,7 +35,7 @@ final class StartingModel {
   }
 
   private static SavedModel open(RunDescription run) {
-    SavedModel saved = SavedModel.open(Path.of(run.from()));
+    SavedModel saved = SavedModel.open(Path.of(run.from()), run.model());
     requireKind(run, saved);
     return saved;
   }
@@ -43,7 +44,7 @@ final class StartingModel {
     String definition = saved.description().definition();
     // Networks are compared by definition, since the same one may come from different files.
     boolean isSame =
-        definition.isEmpty()
+        (definition.isEmpty() || PythonCode.isNamedBy(saved.description().model()))
             ? Models.areInterchangeable(run.model(), saved.description().model())
             : Models.parse(run.model()).definition().equals(definition);
     if (!isSame) {

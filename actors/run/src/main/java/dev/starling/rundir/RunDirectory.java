@@ -191,6 +191,11 @@ public final class RunDirectory {
     return root.resolve("model.onnx");
   }
 
+  /** Returns the path of the {@code state_dict} of {@link #model()}, written for PyTorch models. */
+  public Path stateDict() {
+    return root.resolve("model.pt");
+  }
+
   /** Returns the path of the DL4J export of {@link #model()}, written for DL4J networks. */
   public Path dl4j() {
     return root.resolve("model.dl4j.zip");

@@ -17,6 +17,7 @@
  * accuracy</td></tr>
  * <tr><td>{@code model.json}</td><td>model metadata, and the schema and preprocessing fitted to the
  * data</td></tr>
+ * <tr><td>{@code model.pt}</td><td>the {@code state_dict} of a PyTorch model</td></tr>
  * <tr><td>{@code model.dl4j.zip}</td><td>the model in DL4J's format, for DL4J networks</td></tr>
  * <tr><td>{@code model.onnx}</td><td>ONNX export that combines {@code model.npy} and
  * {@code model.json}</td></tr>

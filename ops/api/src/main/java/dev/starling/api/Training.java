@@ -203,7 +203,7 @@ public final class Training {
       throw new StarlingException(
           "no learner has a model: " + String.join("; ", TrainingResult.problems(summary)), null);
     }
-    return TrainingResult.of(new TrainedModel(SavedModel.open(run)), summary);
+    return TrainingResult.of(new TrainedModel(SavedModel.read(run)), summary);
   }
 
   private void tell(TrainingProgress progress) {

@@ -3,6 +3,7 @@ package dev.starling.ops;
 import dev.starling.ops.launch.FullHeap;
 import dev.starling.ops.launch.LogLevels;
 import dev.starling.ops.launch.Signals;
+import dev.starling.ops.options.TrustOption;
 import dev.starling.ops.process.DnsCache;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
@@ -148,6 +149,7 @@ public final class Starling implements Runnable {
     }
     if (parsed.hasSubcommand()) {
       requirePlatform(parsed.subcommand().commandSpec());
+      TrustOption.apply(parsed.subcommand());
     }
     return new CommandLine.RunLast().execute(parsed);
   }

@@ -9,6 +9,7 @@ import dev.starling.data.text.TextCell;
 import dev.starling.model.Curvature;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.SiteSelectionOptions;
+import dev.starling.ops.options.TrustOption;
 import dev.starling.ops.predict.ColumnImportances;
 import dev.starling.ops.predict.PermutationImportance;
 import dev.starling.ops.sites.KnownSites;
@@ -138,6 +139,8 @@ public final class EvaluateCommand extends BaseCommand implements Runnable {
   @Mixin private ClusterOption cluster;
   @Mixin private SiteSelectionOptions selection;
 
+  @Mixin TrustOption trust;
+
   @Override
   public void run() {
     JvmFlags.require();
@@ -185,7 +188,7 @@ public final class EvaluateCommand extends BaseCommand implements Runnable {
             "--step-size",
             "--importance"));
     SiteSelection selected = selection.selection();
-    SavedModel saved = SavedModel.open(file);
+    SavedModel saved = SavedModel.read(file);
     try (KnownSites sites = cluster.sites()) {
       new SitesQueries(
               sites, selected, new SitesOutput(console, format == OutputFormat.JSON, false))

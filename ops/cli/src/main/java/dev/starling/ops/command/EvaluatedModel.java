@@ -71,7 +71,7 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
     if (files.description().isEmpty()) {
       return undescribed(wanted, files.theta(), run);
     }
-    SavedModel model = SavedModel.open(wanted.file());
+    SavedModel model = SavedModel.open(wanted.file(), wanted.model());
     if (wanted.model() != null && !wanted.model().equals(model.description().model())) {
       throw new IllegalArgumentException(
           "--model is %s, but %s is %s: remove --model"

@@ -6,6 +6,7 @@ import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.source.DataSource;
 import dev.starling.data.source.PredictionInputs;
 import dev.starling.data.text.TextCell;
+import dev.starling.ops.options.TrustOption;
 import dev.starling.ops.predict.DecimalMark;
 import dev.starling.ops.predict.OutputFile;
 import dev.starling.ops.predict.PredictionFormat;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -86,6 +88,12 @@ public final class PredictCommand extends BaseCommand implements Callable<Intege
       description = "json: one object per row (JSON Lines). Default: by the name of --out, or csv")
   private PredictionFormat.Kind kind;
 
+  @Option(
+      names = "--model",
+      paramLabel = "python:FILE.py:NAME",
+      description = "The code of a PyTorch model, as for 'starling train'.")
+  private String code;
+
   @Option(names = "--quiet", description = "Prints no progress.")
   private boolean quiet;
 
@@ -117,12 +125,19 @@ public final class PredictCommand extends BaseCommand implements Callable<Intege
       description = "Character encoding of the file, if the detected one is wrong.")
   private String encoding = "";
 
+  @Mixin TrustOption trust;
+
   @Override
   public Integer call() throws IOException {
     Optional<Path> target = Optional.ofNullable(out);
     PredictionFormat format = PredictionFormat.of(Optional.ofNullable(kind), target, decimal);
     JvmFlags.require();
-    SavedModel saved = SavedModel.open(model);
+    SavedModel saved = SavedModel.open(model, code);
+    if (code != null && !code.equals(saved.description().model())) {
+      throw new IllegalArgumentException(
+          "--model is %s, but %s is %s: remove --model"
+              .formatted(code, model, saved.description().model()));
+    }
     Optional<Threshold> decision = decision(saved);
     PredictionInput input = input(saved);
     input.notes().forEach(console::note);

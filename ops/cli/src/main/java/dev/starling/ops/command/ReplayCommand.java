@@ -2,6 +2,7 @@ package dev.starling.ops.command;
 
 import dev.starling.config.RunConfig;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.ops.options.TrustOption;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.results.KernelRecord;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -54,6 +56,8 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
 
   @Option(names = "--quiet", description = "Prints the comparison only.")
   private boolean quiet;
+
+  @Mixin TrustOption trust;
 
   @Override
   public Integer call() {

@@ -98,6 +98,8 @@ public final class TrainOptions {
               + " repeated.")
   private List<Path> compared = List.of();
 
+  @Mixin TrustOption trust;
+
   @Mixin private WebOption web;
 
   @Mixin private TimelineOption timeline;

@@ -6,6 +6,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.UnknownDataException;
 import dev.starling.platform.UnsupportedPlatformException;
+import dev.starling.python.PythonException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletionException;
@@ -38,6 +39,10 @@ public record Failure(ExitCode code, String line) {
     if (fault instanceof LinkageError) {
       return new Failure(
           ExitCode.ENVIRONMENT, oneLine("this installation cannot be used here: " + fault));
+    }
+    if (fault instanceof PythonException) {
+      // The lines of a traceback stay apart.
+      return new Failure(ExitCode.FAILED, fault.getMessage());
     }
     ExitCode code = code(fault);
     String message = fault.getMessage();

@@ -12,6 +12,7 @@ import dev.starling.model.ModelSpec;
 import dev.starling.model.Models;
 import dev.starling.ops.onnx.OnnxFile;
 import dev.starling.ops.process.Versions;
+import dev.starling.python.PythonCode;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
@@ -59,7 +60,7 @@ public record ModelFiles(RunDirectory directory, ModelDescription model) {
       return;
     }
     if (writeForLibrary()) {
-      if (!model.data().scales().stream().allMatch(Scale::isLinear)) {
+      if (!isPython() && !model.data().scales().stream().allMatch(Scale::isLinear)) {
         people.println(
             "starling: a DL4J normalizer cannot apply asinh: before it, transform the columns for"
                 + " which model.json lists asinh, or train with scale=standard");
@@ -75,6 +76,10 @@ public record ModelFiles(RunDirectory directory, ModelDescription model) {
     }
   }
 
+  private boolean isPython() {
+    return PythonCode.isNamedBy(model.model());
+  }
+
   /** Exports the model in its library's format; returns false if it has no library. */
   private boolean writeForLibrary() {
     try (Model made =
@@ -84,7 +89,7 @@ public record ModelFiles(RunDirectory directory, ModelDescription model) {
       }
       ByteArrayOutputStream file = new ByteArrayOutputStream();
       library.write(model.data(), NpyFile.read(directory.model()), file);
-      directory.write(directory.dl4j(), file.toByteArray());
+      directory.write(isPython() ? directory.stateDict() : directory.dl4j(), file.toByteArray());
       return true;
     } catch (IOException fault) {
       throw new UncheckedIOException(fault);
