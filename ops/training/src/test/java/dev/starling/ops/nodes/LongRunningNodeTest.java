@@ -61,7 +61,7 @@ class LongRunningNodeTest {
   private PrintStream interruptingAt(String words) {
     return new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8) {
       @Override
-      public void println(String line) {
+      public void print(String line) {
         if (line.contains(words)) {
           interruption.request();
         }

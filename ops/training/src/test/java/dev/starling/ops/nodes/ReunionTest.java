@@ -139,7 +139,7 @@ class ReunionTest {
     PrintStream lines =
         new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8) {
           @Override
-          public void println(String line) {
+          public void print(String line) {
             if (line.contains("submit a run with")) {
               there.complete(null);
             }
