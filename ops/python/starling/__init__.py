@@ -7,7 +7,7 @@
 The package starts a Starling node beside the training process, and passes it parts of the model through memory.
 The network protocol and the algorithm are in the node. The manual is docs/pytorch.md.
 
-`train`, `simulate` and `experiment` run the commands of these names for a script; see docs/extending.md.
+`train`, `local`, `simulate` and `experiment` run the commands of these names for a script; see docs/extending.md.
 """
 import importlib
 from types import ModuleType
@@ -17,10 +17,10 @@ from ._join import join
 from ._member import Member
 from ._results import Experiment, Model, Run
 from ._sampler import GossipSampler
-from ._scripts import experiment, simulate, train
+from ._scripts import experiment, local, simulate, train
 
-__all__ = ["Experiment", "GossipSampler", "Member", "Model", "Run", "StarlingError", "experiment", "join", "simulate",
-           "train"]
+__all__ = ["Experiment", "GossipSampler", "Member", "Model", "Run", "StarlingError", "experiment", "join", "local",
+           "simulate", "train"]
 
 
 def __getattr__(name: str) -> ModuleType:

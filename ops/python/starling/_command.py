@@ -10,7 +10,7 @@ import signal
 import subprocess
 import sys
 from pathlib import Path
-from typing import Callable, Sequence
+from typing import IO, Callable, Sequence
 
 from ._errors import StarlingError
 from ._launcher import find_installation
@@ -32,25 +32,28 @@ for number in signal.SIGHUP, signal.SIGINT, signal.SIGPIPE:
 os.execv(sys.argv[1], sys.argv[1:])"""
 
 
-def run_command(command: str, arguments: Sequence[str], on_results: Callable[[Path], None] | None = None
-                ) -> Path | None:
+def run_command(command: str, arguments: Sequence[str], on_results: Callable[[Path], None] | None = None,
+                output: IO[str] | None = None) -> Path | None:
     """Returns the directory of the results, or None if the command has written none, as in a dry run.
 
     Args:
         on_results: called with that directory, also if the command has failed or was interrupted.
+        output: a file for the command's standard output, which is otherwise shown.
     """
     words = [sys.executable, "-ISc", WITH_DEFAULT_SIGNALS,
              "/bin/sh", "-c", HANG_UP_WITH_PARENT, "starling", find_installation(command), command, *arguments]
     # The command gets each Ctrl-C only from here, because a second one makes it exit without results.
-    process = subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+    process = subprocess.Popen(words, stdin=subprocess.PIPE, stdout=output or subprocess.PIPE,
+                               stderr=subprocess.PIPE if output else subprocess.STDOUT, env=_environment(),
                                encoding="utf-8", errors="replace", **OWN_GROUP)
-    assert process.stdin and process.stdout
+    shown = process.stdout or process.stderr
+    assert process.stdin and shown
     lines: collections.deque[str] = collections.deque(maxlen=KEPT_LINES)
     interruption = None
-    with process.stdin, process.stdout:
+    with process.stdin, shown:
         while process.returncode is None:
             try:
-                for line in process.stdout:
+                for line in shown:
                     lines.append(line.rstrip("\n"))
                     # Not by inheritance, because a notebook shows only what is written to sys.stderr.
                     print(line, end="", file=sys.stderr, flush=True)
@@ -67,6 +70,14 @@ def run_command(command: str, arguments: Sequence[str], on_results: Callable[[Pa
     if process.returncode:
         raise StarlingError(_message(command, process.returncode, directory, later))
     return directory
+
+
+def _environment() -> dict[str, str]:
+    """Gives the workers this Python with its search path, unless the user has named another."""
+    if os.environ.get("STARLING_PYTHON", sys.executable) not in ("", sys.executable):
+        return dict(os.environ)
+    search_path = os.pathsep.join(os.path.abspath(entry) for entry in sys.path if isinstance(entry, str))
+    return {**os.environ, "STARLING_PYTHON": sys.executable, "PYTHONPATH": search_path}
 
 
 def _directory(lines: list[str]) -> tuple[Path | None, list[str]]:

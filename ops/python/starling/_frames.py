@@ -1,26 +1,24 @@
 """Passes pandas DataFrames to Starling as Parquet files, which keep categories, dates and missing values."""
 from __future__ import annotations
 
-import hashlib
 import importlib
 import io
 import sys
-import tempfile
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Container
+
+from ._files import digest, temporary_folder
 
 if TYPE_CHECKING:
     from pandas import DataFrame, Series
 
-HASH_DIGITS = 16
 
-
-def require(package: str, purpose: str) -> Any:
+def require(package: str, purpose: str, installed: str = "pandas pyarrow") -> Any:
     """Imports an optional package."""
     try:
         return importlib.import_module(package)
     except ImportError as error:
-        raise ImportError(f"{purpose} needs {package}: pip install pandas pyarrow") from error
+        raise ImportError(f"{purpose} needs {package}: pip install {installed}") from error
 
 
 def is_frame(value: object) -> bool:
@@ -40,14 +38,11 @@ def store(frame: DataFrame, folder: Path, untimed: Container[str] = ()) -> Path:
         if str(name).strip() not in untimed and (times := as_timestamps(column)) is not column:
             frame.isetitem(position, times.array)
     folder.mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(prefix=".data-", dir=folder) as temporary:
-        written = Path(temporary, "data.parquet")
+    with temporary_folder(folder) as temporary:
+        written = temporary / "data.parquet"
         _write(frame, written)
-        digest = hashlib.sha256()
         with written.open("rb") as file:
-            while block := file.read(1 << 20):
-                digest.update(block)
-        stored = folder.absolute() / f"data-{digest.hexdigest()[:HASH_DIGITS]}.parquet"
+            stored = folder.absolute() / f"data-{digest(iter(lambda: file.read(1 << 20), b''))}.parquet"
         return stored if stored.exists() else written.replace(stored)
 
 

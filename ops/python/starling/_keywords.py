@@ -14,6 +14,7 @@ REPEATED = ("compare", "set")
 COLUMNS = ("target", "holdout-by", "sample-weights")
 COLUMN_LISTS = ("without", "categorical")
 SOURCES = ("data", "test", "validation")
+DATA = "a DataFrame or a path, (inputs, labels) as arrays or tensors, or a map-style Dataset of such pairs"
 MAX_WORD_BYTES = (128 << 10) - 1  # Linux's MAX_ARG_STRLEN, without the final NUL
 
 
@@ -34,7 +35,7 @@ def arguments(keywords: Mapping[str, Any], folder: Path, untimed: Container[str]
             labels = sorted(given, key=str) if isinstance(given, (set, frozenset)) else given
             value = ",".join(_quoted(_column(each, keyword)) for each in labels) or None
         elif name in SOURCES + COLUMN_LISTS and not _is_single(given, name):
-            raise wrong_argument(keyword, given, "a DataFrame or a path" if name in SOURCES else "labels of columns")
+            raise wrong_argument(keyword, given, DATA if name in SOURCES else "labels of columns")
         else:
             value = plain(given, folder, keyword, untimed)
         for word in _words(name, value):

@@ -1,10 +1,11 @@
 """Gives predicted classes the values and the type of the target column. A model knows its classes only as text."""
 from __future__ import annotations
 
+import importlib.util
 import json
 import unicodedata
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Sequence
 
 from ._frames import as_timestamps, is_frame, require, writable
 
@@ -29,6 +30,12 @@ def save_labels(data: Any, directory: Path) -> None:
             if labels.dtype == "category":
                 labels = labels.astype(labels.cat.categories.dtype)
             writable(labels).to_frame("label").to_parquet(directory / FILE, engine="pyarrow")
+
+
+def save_classes(classes: Sequence[Any], directory: Path) -> None:
+    """Saves the labels of arrays or a Dataset, if the packages of `predict` are installed."""
+    if all(map(importlib.util.find_spec, ("pandas", "pyarrow"))):
+        save_labels(require("pandas", "predict").DataFrame({"": classes}), directory)
 
 
 def _read_target(directory: Path, name: str) -> DataFrame | None:

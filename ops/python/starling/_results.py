@@ -3,17 +3,19 @@ from __future__ import annotations
 
 import json
 import os
-import tempfile
 import zipfile
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Mapping
 
+from . import _datasets
 from ._command import run_command
 from ._errors import StarlingError
+from ._files import temporary_folder
 from ._frames import is_frame, read_csv, require
-from ._keywords import arguments, path_argument, plain, wrong_argument
+from ._keywords import arguments, path_argument, plain
 from ._labels import restore_labels
+from ._objects import Objects, frame_for_saved, reads_dataset
 
 if TYPE_CHECKING:
     from pandas import DataFrame
@@ -24,36 +26,43 @@ class Model:
 
     Args:
         path: a run directory, its `model.npy`, a file in its `models/`, or the zip file from its live page.
+        trust_code: whether `predict` and `evaluate` may run the Python code that the saved model names. Without it,
+            pass them the module or its function as `model`.
     """
 
-    def __init__(self, path: str | os.PathLike[str]) -> None:
+    def __init__(self, path: str | os.PathLike[str], trust_code: bool = False) -> None:
+        self._trusts_code = trust_code
         self.path = path_argument("path", path).absolute()
 
     def __repr__(self) -> str:
         return f"starling.Model({str(self.path)!r})"
 
-    def predict(self, data: DataFrame | str | os.PathLike[str], **options: Any) -> DataFrame:
+    def predict(self, data: Any, **options: Any) -> DataFrame:
         """Runs `starling predict`, and returns the column `prediction` and a column `probability CLASS` per class.
 
         The rows are in the order of `data`, and have the index of a DataFrame. If `starling.train` or
-        `starling.simulate` had a DataFrame or a Parquet file, a predicted class has the value and the type of its
+        `starling.simulate` had Python data or a Parquet file, a predicted class has the value and the type of its
         label, which `labels.parquet` in the run directory keeps. Needs pandas and pyarrow.
 
         Args:
-            data: a DataFrame or the path of a table. Columns are matched by name, and the target may be absent.
+            data: a DataFrame or the path of a table. Columns are matched by name, and the target may be absent. Or an
+                array or tensor of inputs, a tuple with one per argument of the module, or a `Dataset`.
             options: those of the command, such as `threshold=0.2`, except `out` and `format`.
         """
         pandas = require("pandas", "predict")
         require("pyarrow", "predict")
         if taken := sorted(options.keys() & {"out", "format"}):
             raise TypeError(f"predict takes no '{taken[0]}': it returns a DataFrame, which has to_csv and to_parquet")
-        if not (is_frame(data) or isinstance(data, (str, os.PathLike))):
-            raise wrong_argument("data", data, "a DataFrame or a path")
-        with tempfile.TemporaryDirectory(prefix="starling-predict-") as name:
-            folder = Path(name)
+        saved = description(self.path)
+        with temporary_folder() as folder:
+            source = data
+            if not (is_frame(data) or isinstance(data, (str, os.PathLike))):
+                samples = _datasets.read(data, "data", is_labelled=False)
+                source = (_datasets.store_dataset({"train": samples}, (), folder) if reads_dataset(saved)
+                          else frame_for_saved(samples, saved))
             out = folder / "predictions.parquet"
-            words = arguments({**options, "out": out}, folder)
-            run_command("predict", [*words, "--", str(self.path), plain(data, folder, "data", untimed(self.path))])
+            words = arguments(self._stored({**options, "out": out}, folder, saved), folder)
+            run_command("predict", [*words, "--", str(self.path), plain(source, folder, "data", untimed(saved))])
             table = pandas.read_parquet(out, engine="pyarrow")
         # The command repeats the input's columns first, and appends underscores to a name that the input has too.
         names = list(table.columns)
@@ -61,12 +70,38 @@ class Model:
         added = table.iloc[:, first:].rename(columns={
             name: name.rstrip("_") for name in names[first:] if name.rstrip("_") in names[:first]})
         added = added.assign(prediction=restore_labels(added["prediction"], _run_directory(self.path)))
-        frame: Any = data
-        return added.set_axis(frame.index) if is_frame(frame) else added
+        return added.set_axis(data.index) if is_frame(data) else added
+
+    def evaluate(self, data: Any = None, **options: Any) -> dict[str, Any]:
+        """Runs `starling evaluate`, and returns its JSON output, with keys such as `loss` and `accuracy`.
+
+        Args:
+            data: as for `starling.train`; by default the run's test set.
+            options: those of the command, such as `part="validation"`, except `format`.
+        """
+        if "format" in options:
+            raise TypeError("evaluate takes no 'format': it returns a dict")
+        saved = description(self.path)
+        with temporary_folder() as folder, (folder / "scores.json").open("w+", encoding="utf-8") as output:
+            stored = self._stored({**options, "data": data, "format": "json"}, folder, saved)
+            words = arguments({**stored, "task": None}, folder, untimed(saved))
+            run_command("evaluate", [*words, "--", str(self.path)], output=output)
+            output.seek(0)
+            return json.load(output)
+
+    def state_dict(self) -> dict[str, Any]:
+        """Returns the `model.pt` of a PyTorch model's run, for `module.load_state_dict`. Runs no stored code."""
+        file = _run_directory(self.path) / "model.pt"
+        if self.path.parent.name == "models" and self.path.is_file() or not file.exists():
+            raise StarlingError(f"{self.path} has no state_dict: only the model.pt of a PyTorch model's run has one")
+        return require("torch", "state_dict", "torch").load(file, weights_only=True)
+
+    def _stored(self, options: Mapping[str, Any], folder: Path, saved: Mapping[str, Any]) -> dict[str, Any]:
+        return Objects({"trust_code": self._trusts_code, **options}, folder, saved).arguments
 
 
-def untimed(model: Path) -> set[str]:
-    """Returns the columns that a saved model does not read as times. The command reports a model that is unreadable."""
+def description(model: Path) -> dict[str, Any]:
+    """Returns the `model.json` of a saved model; empty if it is unreadable, which the command reports."""
     try:
         if zipfile.is_zipfile(model):
             with zipfile.ZipFile(model) as archive:
@@ -74,9 +109,15 @@ def untimed(model: Path) -> set[str]:
         else:
             own = model.with_suffix(".json")
             text = (own if model.is_file() and own.exists() else _run_directory(model) / "model.json").read_bytes()
-        return {each["name"] for each in json.loads(text)["features"] if "time" not in each}
-    except (OSError, ValueError, KeyError, StopIteration, zipfile.BadZipFile):
-        return set()
+        saved = json.loads(text)
+        return saved if isinstance(saved, dict) and "target" in saved else {}
+    except (OSError, ValueError, StopIteration, zipfile.BadZipFile):
+        return {}
+
+
+def untimed(saved: Mapping[str, Any]) -> set[str]:
+    """Returns the columns that a saved model does not read as times."""
+    return {each.get("name") for each in saved.get("features", ()) if "time" not in each}
 
 
 def _run_directory(model: Path) -> Path:
@@ -107,6 +148,10 @@ class Run(_Results):
         directory: the [run directory](formats.md#run-directory); None after a dry run.
     """
 
+    def __init__(self, directory: str | os.PathLike[str] | None, trust_code: bool = False) -> None:
+        super().__init__(directory)
+        self._trusts_code = trust_code
+
     @cached_property
     def summary(self) -> dict[str, Any]:
         """The content of [`summary.json`](formats.md#summaryjson)."""
@@ -119,8 +164,8 @@ class Run(_Results):
 
     @property
     def model(self) -> Model:
-        """The model that the run has saved."""
-        return Model(self._file("model.npy"))
+        """The model that the run has saved. It trusts the code that you have passed for this run, and no other."""
+        return Model(self._file("model.npy"), self._trusts_code)
 
 
 class Experiment(_Results):

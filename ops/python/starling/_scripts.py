@@ -1,49 +1,63 @@
-"""The commands `train`, `simulate` and `experiment` as functions."""
+"""The commands `train`, `local`, `simulate` and `experiment` as functions."""
 from __future__ import annotations
 
 import os
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Mapping
+from typing import Any, Mapping
 
 from ._command import run_command
+from ._errors import StarlingError
 from ._keywords import arguments, assignments, hocon, path_argument, plain
-from ._labels import save_labels
+from ._labels import save_classes, save_labels
 from ._launcher import find_installation
-from ._results import Experiment, Run, untimed
-
-if TYPE_CHECKING:
-    from pandas import DataFrame
+from ._objects import KEYS, Objects, name_of
+from ._results import Experiment, Run, description, untimed
 
 EXPERIMENT_OPTIONS = ("out", "jobs", "seeds", "set", "debug", "verbose")
 
 
-def train(data: DataFrame | str | os.PathLike[str] | None = None, **options: Any) -> Run:
+def train(data: Any = None, **options: Any) -> Run:
     """Runs [`starling train`](commands.md#starling-train), and returns its results.
 
     The command's output goes to `sys.stderr`. Ctrl-C stops the run, waits until its results are written, and raises
-    KeyboardInterrupt.
+    KeyboardInterrupt. Data, code and partitions are saved beside the run directory, in files that are named by their
+    content, where `evaluate`, `replay` and `resume` find them.
 
     Args:
-        data: a pandas DataFrame, or whatever `--data` takes. A DataFrame needs pyarrow. It is saved beside the run
-            directory as `data-HASH.parquet`, where `evaluate`, `replay` and `resume` find it. Its index is no feature.
+        data: `(inputs, labels)` as arrays or tensors, a map-style `Dataset` of such pairs, a pandas DataFrame, or
+            whatever `--data` takes. `test` and `validation` take the same kind. A DataFrame needs pyarrow, and its
+            index is no feature.
         options: the command's options, with underscores for hyphens: `learners=4`, `no_baselines=True`,
             `without=["id", "name"]`, `test=frame`, `from_=run.directory`. A [key](configuration.md) has two underscores
             for its dot, as in `steps__momentum=0.9`, or goes into a dict, as in `set={"steps.momentum": 0.9}`. None
             selects the default.
 
+    Keys:
+        model: also a `torch.nn.Module`, whose weights are the start, or a function or class that makes one.
+        loss, device, shape, batch_norm: the options of such a model. `loss` is a function of the outputs and the
+            targets, and `shape` a tuple.
+        algorithm: also a subclass of one of the algorithm classes.
+        split: also a list of indices into `data` per learner, or a dict of them in the order of its sorted keys.
+
     Raises:
-        StarlingError: if no installation is found, or if the command fails or a model diverges.
+        StarlingError: if no installation is found, if the command fails or a model diverges, or with the traceback of
+            an exception in your code.
+        TypeError, ValueError: for a wrong argument, which the message names.
     """
     return _run("train", {"data": data, **options})
 
 
-def simulate(data: DataFrame | str | os.PathLike[str] | None = None, **options: Any) -> Run:
+def local(data: Any = None, **options: Any) -> Run:
+    """Runs [`starling local`](commands.md#starling-local), with `jvms` and the arguments of `starling.train`."""
+    return _run("local", {"data": data, **options})
+
+
+def simulate(data: Any = None, **options: Any) -> Run:
     """Runs [`starling simulate`](commands.md#starling-simulate). The arguments are those of `starling.train`."""
     return _run("simulate", {"data": data, **options})
 
 
-def experiment(source: str | os.PathLike[str] | None = None, *,
-               data: DataFrame | str | os.PathLike[str] | None = None, **options: Any) -> Experiment:
+def experiment(source: str | os.PathLike[str] | None = None, *, data: Any = None, **options: Any) -> Experiment:
     """Runs or resumes [`starling experiment`](commands.md#starling-experiment), and returns its results.
 
     Output, Ctrl-C and failures are as in `starling.train`.
@@ -51,32 +65,67 @@ def experiment(source: str | os.PathLike[str] | None = None, *,
     Args:
         source: the name of a bundled experiment, or an experiment file. Without one, the keys among `options` are the
             whole experiment, and are saved as a file in the directory `out`, which is then required.
-        data: a DataFrame or a data source, for the key `data.source` of the sweep.
+        data: as in `starling.train`, for the key `data.source` of the sweep. So are `test`, `validation`, `task`,
+            `split`, `model` with its options, and `algorithm` among `options`.
         options: the options `out`, `jobs` and `seeds`, and the keys of an experiment file, which override those of
-            `source`: `measure=["staleness"]`, `sweep={"run.learners": [8, 16]}`, `arms=[{"label": ...}, ...]`.
+            `source`: `measure=["staleness"]`, `sweep={"run.learners": [8, 16]}`, `arms=[{"label": ...}, ...]`. Sweeps
+            and arms take Python objects too, as in `arms=[{"algorithm": MyRule}, {"algorithm": "gossip"}]`.
     """
-    find_installation("experiment")
+    _require_command("experiment")
+    if source is not None:
+        path_argument("source", source)
+    elif options.get("out") is None:
+        raise TypeError("experiment needs the name or file of an experiment, or else its keys and the directory 'out'")
+    if isinstance(options.get("arms"), (list, tuple)):
+        options["arms"] = [_arm(arm) if isinstance(arm, Mapping) else arm for arm in options["arms"]]
     folder = _data_folder(options)
-    given = {name: value for name, value in options.items() if name in EXPERIMENT_OPTIONS}
-    keys = plain({name: value for name, value in options.items() if name not in given}, folder)
-    if data is not None:
-        keys["sweep.data.source"] = plain(data, folder, "data")
+    options = Objects({"data": data, **options}, folder).arguments
+    given = {name: options.pop(name) for name in list(options) if name in EXPERIMENT_OPTIONS}
+    keys = {f"sweep.{_key(name, value)}" if name in KEYS else name: value
+            for name, value in sorted(plain(options, folder).items(), key=lambda entry: entry[0] in KEYS)}
     if source is None:
-        if options.get("out") is None:
-            raise TypeError("experiment needs the name or file of an experiment, or else its keys and the directory "
-                            "'out'")
-        source, keys = _write_experiment(keys, Path(options["out"])), {}
-    path_argument("source", source)
+        source, keys = _write_experiment(keys, Path(given["out"])), {}
     words = [*assignments(keys), *arguments(given, folder), "--", os.fspath(source)]
     return Experiment(run_command("experiment", words))
 
 
+def _arm(arm: Mapping[str, Any]) -> dict[str, Any]:
+    """Spells out the keys of options such as `algorithm`, after which an arm without a label is named."""
+    keys = {_key(name, value): value for name, value in arm.items()}
+    named = [value if isinstance(value, str) else name_of(value) for name, value in arm.items()
+             if (callable(value) and _key(name, value) in KEYS.values())
+             or (isinstance(value, str) and name in ("algorithm", "model"))]
+    return {"label": " ".join(named), **keys} if named else keys
+
+
+def _key(name: str, value: Any) -> str:
+    """Returns the key of an option. A dict under the name of a section holds that section's keys."""
+    return name if isinstance(value, Mapping) and name in ("algorithm", "data") else KEYS.get(name, name)
+
+
 def _run(command: str, options: Mapping[str, Any]) -> Run:
-    find_installation(command)  # before a large DataFrame is written in vain
+    _require_command(command)
     start = options.get("from_", options.get("from"))
-    kept = () if start is None else untimed(path_argument("from_", start).absolute())
-    words = arguments(options, _data_folder(options), kept)
-    return Run(run_command(command, words, lambda directory: save_labels(options["data"], directory)))
+    saved = {} if start is None else description(path_argument("from_", start).absolute())
+    folder = _data_folder(options)
+    objects = Objects(options, folder, saved)
+
+    def on_results(directory: Path) -> None:
+        if objects.classes:
+            save_classes(objects.classes, directory)
+        else:
+            save_labels(objects.arguments.get("data"), directory)
+
+    directory = run_command(command, arguments(objects.arguments, folder, untimed(saved)), on_results)
+    return Run(directory, trust_code=objects.has_model or bool(options.get("trust_code")))
+
+
+def _require_command(command: str) -> None:
+    """Fails before large data are written in vain."""
+    if os.environ.get("STARLING_WORKER"):
+        raise StarlingError(f"starling.{command} was called while a worker loaded your file: put the call under "
+                            "`if __name__ == '__main__':`")
+    find_installation(command)
 
 
 def _data_folder(options: Mapping[str, Any]) -> Path:

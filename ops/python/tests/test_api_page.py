@@ -21,8 +21,8 @@ This page is the reference of the package `starling`. [PyTorch and NumPy](pytorc
 PUBLIC = {"starling.join": "_join", "starling.Member": "_member", "starling.GossipSampler": "_sampler",
           "starling.StarlingError": "_errors", "starling.lightning.GossipCallback": "lightning",
           "starling.transformers.GossipCallback": "transformers", "starling.train": "_scripts",
-          "starling.simulate": "_scripts", "starling.experiment": "_scripts", "starling.Run": "_results",
-          "starling.Experiment": "_results", "starling.Model": "_results"}
+          "starling.local": "_scripts", "starling.simulate": "_scripts", "starling.experiment": "_scripts",
+          "starling.Run": "_results", "starling.Experiment": "_results", "starling.Model": "_results"}
 
 
 def signature(name, function):

@@ -19,10 +19,12 @@ except ModuleNotFoundError as missing:
     raise Refusal(f"{sys.executable} cannot import PyTorch ({missing}): install it, or set STARLING_PYTHON to a Python"
                   " that has it") from None
 
+from .dataset import Samples
 from .tensors import ModuleTensors
 
 _REQUEST = struct.Struct(">QqIi")
 _LOSS = struct.Struct(">d")
+_ROW_FEATURE = 1  # as in Java's DatasetFile
 
 # A lane has one core.
 torch.set_num_threads(1)
@@ -38,6 +40,7 @@ class Session(BaseSession):
     def __init__(self, channel: Channel) -> None:
         super().__init__(channel)
         self._restore: Callable[[], None] = lambda: None
+        self._samples: Samples | None = None
 
     def build(self, argument: bytes) -> str:
         """Makes the module, and describes its tensors."""
@@ -109,6 +112,10 @@ class Session(BaseSession):
 
     def initialise(self, seed: bytes) -> None:
         self._tensors.initialise(lambda: self._make(int(seed)))
+
+    def open_dataset(self, path: bytes) -> None:
+        """Takes the samples of the following batches from a file, or from Java if the path is empty."""
+        self._samples = Samples(path.decode()) if path else None
 
     def train(self, request: bytes) -> bytes:
         seed, step, rows, is_weighted = _REQUEST.unpack(request)
@@ -189,14 +196,13 @@ class Session(BaseSession):
         while self._hooks:
             self._hooks.pop().remove()
 
-    def _inputs(self, rows: int) -> Any:
-        return self._on_device(self._rows[:rows])
-
     def _on_device(self, tensor: torch.Tensor) -> torch.Tensor:
         return tensor if self._device is None else tensor.to(self._device)
 
     def _forward(self, rows: int) -> Any:
-        return self._module(self._inputs(rows))
+        if self._samples is None:
+            return self._module(self._on_device(self._rows[:rows]))
+        return self._module(*self._samples.inputs(self._rows[:rows, _ROW_FEATURE].long(), self._device))
 
     def _scores(self, output: Any, rows: int) -> torch.Tensor:
         """Returns the logits, or the predicted numbers, with a row per sample."""

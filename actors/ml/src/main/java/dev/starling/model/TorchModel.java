@@ -9,8 +9,10 @@ import dev.starling.random.RandomStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -67,6 +69,7 @@ public final class TorchModel implements LibraryModel {
   private final ByteBuffer request = ByteBuffer.allocate(2 * Long.BYTES + 2 * Integer.BYTES);
   private long seed;
   private long step;
+  private Path datasetFile;
 
   TorchModel(PythonWorker worker, TorchSpec spec, int features, int classes, int maxBatch) {
     this.worker = worker;
@@ -224,6 +227,10 @@ public final class TorchModel implements LibraryModel {
   }
 
   private byte[] compute(String method, ParameterVector theta, Batch batch, boolean isWeighted) {
+    if (!Objects.equals(datasetFile, batch.datasetFile())) {
+      worker.call("open_dataset", Objects.toString(batch.datasetFile(), ""));
+      datasetFile = batch.datasetFile();
+    }
     parameters.copyFrom(theta);
     int values = batch.rows() * batch.width();
     inputs.slice(0, values).copyFrom(batch.features().slice(0, values));

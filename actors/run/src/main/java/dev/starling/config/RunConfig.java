@@ -82,7 +82,11 @@ public final class RunConfig {
   public static RunConfig load(Optional<Path> file, List<String> overrides) {
     List<Config> layers = SettingLayers.read(file, overrides);
     file.filter(RunMigration::isConfigOfRun)
-        .ifPresent(stored -> SettingLayers.requireTrust(stored, layers));
+        .ifPresent(
+            stored -> {
+              SettingLayers.requireTrust(stored, layers);
+              SettingLayers.requireTrust(stored, layers, Keys.SOURCE.name(), "dataset:");
+            });
     RunConfig config = of(layers, Optional.empty());
     if (SourceSpec.parse(config.text(Keys.SOURCE.name())).has(ReadingVersion.OPTION)) {
       throw config.settings.refused(

@@ -108,13 +108,16 @@ final class SettingLayers {
    * @param layers that file, and then the user's overrides
    */
   static void requireTrust(Path file, List<Config> layers) {
-    Config merged = merge(layers);
-    for (String key : List.of(Keys.MODEL.name(), AlgorithmKeys.NAME)) {
-      String value = textIn(merged, key).orElse("");
-      if (value.contains(PythonCode.PREFIX)
-          && layers.stream().skip(1).allMatch(layer -> textIn(layer, key).isEmpty())) {
-        StoredCode.requireTrust(file, value, "");
-      }
+    requireTrust(file, layers, Keys.MODEL.name(), PythonCode.PREFIX);
+    requireTrust(file, layers, AlgorithmKeys.NAME, PythonCode.PREFIX);
+  }
+
+  /** Checks one key, whose value is code if it has {@code prefix}. */
+  static void requireTrust(Path file, List<Config> layers, String key, String prefix) {
+    String value = textIn(merge(layers), key).orElse("");
+    if (value.contains(prefix)
+        && layers.stream().skip(1).allMatch(layer -> textIn(layer, key).isEmpty())) {
+      StoredCode.requireTrust(file, value, "");
     }
   }
 

@@ -29,9 +29,9 @@ import java.util.stream.IntStream;
  * A row has two features in their place: the sample's first value, by which the split {@code
  * ranges} sorts, and its row number. Nothing is scaled.
  */
-public final class DatasetFile {
+final class DatasetFile {
   /** The feature that holds a sample's row number in the file. */
-  public static final int ROW_FEATURE = 1;
+  static final int ROW_FEATURE = 1;
 
   private static final List<FeatureColumn> COLUMNS =
       List.of(
@@ -55,7 +55,6 @@ public final class DatasetFile {
 
     boolean isValid() {
       return classes != null
-          && classes.size() != 1
           && !classes.contains(null)
           && train > 0
           && Math.min(validation, test) >= 0
@@ -152,6 +151,9 @@ public final class DatasetFile {
   }
 
   private DataSchema schema() {
+    if (header.classes.size() == 1) {
+      throw source.refused("all labels are the same, but classification needs two classes");
+    }
     return new DataSchema(COLUMNS, Target.ofClasses("", header.classes));
   }
 

@@ -18,6 +18,7 @@ import dev.starling.ops.sites.SitesOutput;
 import dev.starling.ops.sites.SitesQueries;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.ops.text.ScoreText;
+import dev.starling.python.StoredCode;
 import dev.starling.saved.SavedModel;
 import dev.starling.summary.EvaluationSet;
 import dev.starling.summary.ModelScore;
@@ -163,7 +164,11 @@ public final class EvaluateCommand extends BaseCommand implements Runnable {
                 .withOptions(Map.of("target", target, "header", header, "encoding", encoding));
     EvaluatedModel evaluated =
         EvaluatedModel.find(new EvaluatedModel.Wanted(file, source, model, seed, part));
-    if (wantsImportance && evaluated.samples().datasetFile() != null) {
+    Path dataset = evaluated.samples().datasetFile();
+    if (dataset != null && data == null) {
+      StoredCode.requireTrust(file, "dataset:" + dataset, "name the data with --data, or ");
+    }
+    if (dataset != null && wantsImportance) {
       throw new IllegalArgumentException("--importance needs columns, which a dataset: file lacks");
     }
     evaluated.warnings().forEach(line -> console.note(TextCell.plain(line)));

@@ -1,0 +1,194 @@
+"""Replaces modules, functions, classes, arrays and lists of indices among the arguments by the names of files."""
+from __future__ import annotations
+
+import functools
+import inspect
+import json
+import re
+import sys
+from pathlib import Path
+from typing import Any, Iterator, Mapping
+
+from . import _datasets
+from ._files import store_blocks
+from ._frames import is_frame
+from ._keywords import spelled, wrong_argument
+from ._pickles import TAG, dumps
+
+PYTHON = "python:"
+# The key of each option that takes an object, or belongs with one.
+KEYS = {"model": "run.model", "algorithm": "algorithm.name", "split": "data.split", "partition": "data.split",
+        "data": "data.source", "validation": "data.validation", "test": "data.test", "task": "data.task"}
+MODEL_OPTIONS = ("loss", "device", "shape", "batch_norm")
+
+
+class Objects:
+    """Stores the objects of one call in a folder.
+
+    Attributes:
+        arguments: those of the call, with names of files or DataFrames in place of the objects.
+        has_model: whether the arguments name a PyTorch model.
+        classes: the labels of Python data, in the order of the model's outputs; else empty.
+    """
+
+    def __init__(self, arguments: Mapping[str, Any], folder: Path, saved: Mapping[str, Any] | None = None) -> None:
+        """`saved` is the `model.json` of a model that the call continues or applies."""
+        self._folder, self._saved = folder, saved or {}
+        given = {name: value for name, value in arguments.items() if value is not None}
+        self._model_options = {name: given.pop(name) for name in MODEL_OPTIONS if name in given}
+        self.has_model = any(map(_is_python_model, _values_of("run.model", given)))
+        if self._model_options and not self.has_model:
+            raise TypeError(f"'{next(iter(self._model_options))}' needs a PyTorch module or function as 'model'")
+        self.classes: list[Any] = []
+        self._features: set[int] = set()
+        self.arguments = self._replaced(self._with_data(given), "")
+
+    def _with_data(self, given: dict[str, Any]) -> dict[str, Any]:
+        """Stores the training set together with its held-out sets."""
+        held_out = [name for name in ("validation", "test") if name in given]
+        if not _datasets.is_python_data(given.get("data")):
+            for name in held_out:
+                if _datasets.is_python_data(given[name]):
+                    raise wrong_argument(name, given[name], "a DataFrame or a path, as for 'data'")
+            return given
+        sets = {name: _datasets.read(given.pop(name), name) for name in ("data", *held_out)}
+        stated = given.pop("task", None) or task_of_saved(self._saved)
+        task = _datasets.task_of(list(sets.values()), stated)
+        if not (reads_dataset(self._saved) if self._saved else self.has_model):
+            frames = {name: frame_for_saved(each, self._saved) for name, each in sets.items()}
+            return {**frames, "task": task, **given}
+        if task == "classification":
+            self.classes = _datasets.classes_of(list(sets.values()))
+        self._features.add(sets["data"].features)
+        return {"data": _datasets.store_dataset({"train": sets.pop("data"), **sets}, self.classes, self._folder),
+                **given}
+
+    def _replaced(self, value: Any, path: str) -> Any:
+        key = _key(path)
+        Algorithm: Any = getattr(sys.modules.get("starling._algorithms"), "Algorithm", ())
+        if key == "data.split" and (partitions := _partitions(value, path)) is not None:
+            return f"file:{store_blocks([json.dumps(partitions).encode()], self._folder, 'partitions-{}.json')}"
+        if key == "data.source" and _datasets.is_python_data(value):
+            return self._with_data({"data": value})["data"]
+        if isinstance(value, Mapping):
+            return {name: self._replaced(each, f"{path}.{name}".lstrip(".")) for name, each in value.items()}
+        if isinstance(value, (list, tuple)) and (key or path == "arms"):
+            return [self._replaced(each, path) for each in value]
+        if key == "run.model" and _is_python_model(value):
+            return self._model(value, path)
+        if key == "algorithm.name" and isinstance(value, type) and issubclass(value, Algorithm):
+            return self._code({name_of(value): value}, path)
+        if key == "algorithm.name" and (callable(value) or isinstance(value, Algorithm)):
+            raise wrong_argument(path, value, "a name, or a subclass of starling.GossipAlgorithm, "
+                                 "AsynchronousAlgorithm or SynchronousAlgorithm")
+        if key == "run.model" and not isinstance(value, (str, type(None))):
+            raise wrong_argument(path, value, "a name, a torch.nn.Module, or a function that makes one")
+        return value
+
+    def _model(self, model: Any, argument: str) -> str:
+        options = {spelled(name): value for name, value in self._model_options.items()}
+        if isinstance(options.get("shape"), (tuple, list)):
+            options["shape"] = "x".join(map(str, options["shape"]))
+        loss = options.get("loss")
+        if isinstance(model, str):
+            if loss is not None and not isinstance(loss, str):
+                raise wrong_argument("loss", loss, f"the name of a function in the file of {model}")
+        else:
+            objects = {name_of(model): self._with_features(model)}
+            if loss is not None:
+                if not callable(loss) or isinstance(loss, type):
+                    raise wrong_argument("loss", loss, "a function of the outputs and the targets, such as "
+                                         "torch.nn.L1Loss()")
+                options["loss"] = name_of(loss) + "_" * (name_of(loss) in objects)
+                objects[options["loss"]] = loss
+            model = self._code(objects, argument if loss is None else f"{argument}' or 'loss")
+        for name, value in options.items():
+            if not re.fullmatch(r"[\w:]+", str(value)):
+                raise ValueError(f"'{name.replace('-', '_')}' must be a name, was {value!r}")
+            model += f"{'&' if '?' in model else '?'}{name}={value}"
+        return model
+
+    def _with_features(self, make: Any) -> Any:
+        """Binds the parameter `features` to the size of a Python sample, which Java does not know."""
+        if not self._features or _is_module(make) or "features" not in inspect.signature(make).parameters:
+            return make
+        if len(self._features) > 1:
+            raise ValueError("'model' has a parameter 'features', but the samples of the data differ in size")
+        signature = inspect.signature(make)
+        bound: Any = functools.partial(make, features=min(self._features))
+        bound.__signature__ = signature.replace(
+            parameters=[each for each in signature.parameters.values() if each.name != "features"])
+        return bound
+
+    def _code(self, objects: Mapping[str, Any], argument: str) -> str:
+        file = store_blocks([dumps(objects, argument)], self._folder, f"code-{{}}.{TAG}.pkl")
+        return f"{PYTHON}{file}:{next(iter(objects))}"
+
+
+def name_of(value: Any) -> str:
+    """Returns the name of a function or a class, or else that of the object's class."""
+    return re.sub(r"\W", "", getattr(value, "__name__", type(value).__name__))
+
+
+def reads_dataset(saved: Mapping[str, Any]) -> bool:
+    """Whether a saved model was trained on a `dataset:` file, for which Java's `DatasetFile` names two features."""
+    return [each["name"] for each in saved.get("features", ())] == ["first value of the sample", "row of the dataset"]
+
+
+def task_of_saved(saved: Mapping[str, Any]) -> str | None:
+    return ("classification" if saved["target"].get("classes") else "regression") if saved else None
+
+
+def frame_for_saved(samples: _datasets.Samples, saved: Mapping[str, Any]) -> Any:
+    names = [each["name"] for each in saved.get("features", ())]
+    return _datasets.as_frame(samples, names, saved.get("target", {}).get("name") or "y")
+
+
+def _key(path: str) -> str | None:
+    """Returns the key that an argument sets, if it is among `KEYS`."""
+    name = re.sub(r"^(set|sweep|arms)\.", "", spelled(path))
+    return name if name in KEYS.values() else KEYS.get(path)
+
+
+def _values_of(key: str, value: Any, path: str = "") -> Iterator[Any]:
+    if isinstance(value, Mapping):
+        for name, each in value.items():
+            yield from _values_of(key, each, f"{path}.{name}".lstrip("."))
+    elif isinstance(value, (list, tuple)) and (path == "arms" or _key(path) == key):
+        for each in value:
+            yield from _values_of(key, each, path)
+    elif _key(path) == key:
+        yield value
+
+
+def _is_module(value: Any) -> bool:
+    return isinstance(value, getattr(sys.modules.get("torch.nn"), "Module", ()))
+
+
+def _is_python_model(value: Any) -> bool:
+    return value.startswith(PYTHON) if isinstance(value, str) else callable(value)
+
+
+def _partitions(value: Any, argument: str) -> list[list[int]] | None:
+    """Returns the indices per learner; None for the name of a split, and for a list of splits in a sweep."""
+    if value is None or isinstance(value, str):
+        return None
+    if isinstance(value, Mapping):
+        value = [value[name] for name in sorted(value)]
+    if is_frame(value) or not hasattr(value, "__len__") or hasattr(value, "__fspath__"):
+        raise wrong_argument(argument, value, "a name such as 'iid', or a list of indices per learner")
+    lists = [_listed(each) for each in value]
+    if "." in spelled(argument) and any(
+            isinstance(each, (str, Mapping)) or (isinstance(each, list) and each and isinstance(each[0], list))
+            for each in lists):
+        return None
+    if not lists or not all(isinstance(each, list) and all(type(index) is int for index in each) for each in lists):
+        raise TypeError(f"'{argument}' must have a list of integer indices per learner, such as [[0, 2], [1, 3]]")
+    return lists
+
+
+def _listed(value: Any) -> Any:
+    """Returns arrays and other collections as lists, and NumPy's numbers as Python's."""
+    if hasattr(value, "tolist"):
+        return value.tolist()
+    return [_listed(each) for each in value] if isinstance(value, (list, tuple, range, set)) else value
