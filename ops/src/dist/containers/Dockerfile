@@ -7,6 +7,9 @@ RUN apt-get update \
   && apt-get install -y --no-install-recommends default-jre-headless fontconfig fonts-dejavu-core libgomp1 \
   && rm -rf /var/lib/apt/lists/*
 
+# The image has no Python. For runs with Python code, add python3-torch above, or install PyTorch
+# in a virtual environment and name its interpreter in ENV STARLING_PYTHON.
+
 # ADD unpacks the archive.
 ADD starling-*-linux-*.tar.gz /opt/
 # The first run writes the class data archive that shortens later starts. It also unpacks native

@@ -3,7 +3,8 @@
  * file system. The machine that lacks a file always pulls it.
  *
  * <p>A node that lacks one of a run's {@code Attachments}, or has another version of it, fetches
- * the file from the submitter or from another node of the run.
+ * the file from the submitter or from another node of the run. Python code is among them. A node
+ * that refuses code does so in {@code NodeFiles.open}, through which it opens every run.
  *
  * <p>With {@code --send-data}, a node downloads the files of {@code --data}, {@code --validation}
  * and {@code --test} unless it has them with the same SHA-256 checksums. Of a folder or a glob,
