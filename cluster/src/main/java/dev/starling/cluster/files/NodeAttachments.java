@@ -1,4 +1,6 @@
 package dev.starling.cluster.files;
+import dev.starling.data.DataException;
+import dev.starling.data.ShareableText;
 
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.files.FileMessage.Attached;
@@ -50,6 +52,7 @@ final class NodeAttachments {
   }
 
   private Located locate(RunDescription run, List<RemoteFiles> sources) {
+    String failure = "";
     for (RemoteFiles source : sources) {
       try {
         List<FileEntry> files = source.list(new Attached(run.id()));
@@ -59,7 +62,13 @@ final class NodeAttachments {
         }
       } catch (NodeException | IOException error) {
         LOG.warn("run {}: cannot fetch the run's files: {}", run.id(), error.getMessage());
+        failure = String.valueOf(error.getMessage());
       }
+    }
+    if (!failure.isEmpty() && !run.pythonCode().isEmpty()) {
+      // A file at the run's path may be another version, which no fingerprint would show.
+      throw ShareableText.attachInput(
+          new DataException("cannot fetch the run's code: " + failure), "cannot fetch the run's code", failure);
     }
     return new Located(run, Map.of());
   }

@@ -251,6 +251,19 @@ class FileServerTest {
     first.deleteDownloads();
   }
 
+  @Test
+  void shouldNotRunItsOwnVersionOfCodeThatItCannotFetch() throws IOException {
+    Path code = write("net.py", "first = 1");
+    RunDescription run = withCode(withEdges(write("edges.txt", "0 1")), code, code);
+    RemoteFiles submitter = submitter(run);
+    write("net.py", "other = 2");
+    NodeAttachments node = new NodeAttachments(new FileServer(Optional.empty(), () -> 0));
+
+    assertThatThrownBy(() -> node.open(run, List.of(submitter), same -> same))
+        .hasMessageContainingAll("cannot fetch the run's code", "net.py changed");
+    node.deleteDownloads();
+  }
+
   private static RunDescription withCode(RunDescription run, Path model, Path algorithm) {
     return run.withModel("python:" + model + ":make?loss=hinge")
         .withGossip(
