@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
+import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.config.RunConfig;
+import dev.starling.data.DataSchema;
 import dev.starling.model.Batch;
 import dev.starling.model.Model;
 import dev.starling.ops.nodes.NodesHere;
@@ -18,6 +21,11 @@ import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
+import dev.starling.run.shard.TableTask;
+import dev.starling.run.shard.TableWorkers;
+import dev.starling.saved.ModelDescription;
+import dev.starling.saved.ModelJson;
+import dev.starling.saved.NpyFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -243,6 +251,54 @@ class NodeErrorPrivacyTest {
         "softmax",
         "--out",
         folder.resolve("out").toString());
+  }
+
+  @Test
+  void shouldRunNoPythonFileThatARunAModelOrATaskNamesOnANodeWithData() throws Exception {
+    Path ran = folder.resolve("ran");
+    String code =
+        "python:%s:x"
+            .formatted(Files.writeString(folder.resolve("own.py"), "open(r'" + ran + "', 'w')"));
+    RunDescription run = submitted();
+    RunDescription.Gossip gossip = run.gossip();
+
+    for (RunDescription withCode :
+        List.of(
+            submitted().withModel(code),
+            submitted().withGossip(gossip.withAlgorithm(gossip.algorithm().named(code))))) {
+      assertThat(causeOf(withCode))
+          .matches(
+              "node [ab]: the run has Python code, which this node refuses.*--submitted-code accept.*");
+    }
+
+    Path saved = Files.createDirectory(folder.resolve("saved"));
+    DataSchema schema = RunAssembly.open(run).data().schema();
+    ModelDescription model = ModelDescription.of("", "softmax", schema, List.of());
+    NpyFile.write(saved.resolve("model.npy"), new float[model.parameters()]);
+    Files.writeString(
+        saved.resolve("model.json"), ModelJson.write(model).replaceFirst("softmax", code));
+    assertThat(causeOf(submitted().withFrom(saved.toString()))).contains("run.from");
+
+    RunDescription sharded = submitted("data.sharded=on", "data.target=animal");
+    TableTask task =
+        new TableTask(
+            sharded.data().source(),
+            sharded.dataSeed(),
+            sharded.data().plan(),
+            new TableTask.Predict("softmax", List.of(), new float[model.parameters()]));
+    try (ClusterClient client =
+        ClusterClient.connect(
+            nodes.cluster(), NodesHere.addressOf(site), Optional.empty(), ConfigFactory.empty())) {
+      TableWorkers.Node reader = client.tableReaders().get("b");
+      assertThat(reader.execute(task, 0)).isPresent();
+      TableTask.Work python = new TableTask.Predict(code, List.of(), new float[0]);
+      assertThat(reader.execute(new TableTask(task.source(), task.seed(), task.plan(), python), 0))
+          .isEmpty();
+    }
+    assertThat(LOG)
+        .anyMatch(line -> line.contains("names Python code"))
+        .noneMatch(line -> line.contains("cannot read a table"));
+    assertThat(ran).doesNotExist();
   }
 
   private void assertNoMarkerAtTheSubmitter(Capture run) throws IOException {

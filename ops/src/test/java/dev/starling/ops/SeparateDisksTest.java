@@ -1,8 +1,10 @@
 package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.starling.ops.process.ExitCode;
+import dev.starling.python.PythonWorker;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.summary.RunSummary;
 import java.io.IOException;
@@ -24,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The life of a run whose submitter and two nodes each see only their own files. */
 @Tag("system")
-@Tag("long")
 class SeparateDisksTest {
   /** An absolute path that is another directory in each process. */
   private static final String OWN = "/proc/self/cwd/";
@@ -45,6 +46,7 @@ class SeparateDisksTest {
   }
 
   @Test
+  @Tag("long")
   void shouldTrainResumeAndWarmStartWithoutACommonFile() throws Exception {
     String address = startNode("a", "--share-data");
     startNode("b", "--join " + address);
@@ -87,6 +89,7 @@ class SeparateDisksTest {
   }
 
   @Test
+  @Tag("long")
   void shouldSendAShardedTableAlsoToALaterNodeAndAfterResuming() throws Exception {
     String address = startNode("a", "--full-errors");
     String train = "train --cluster " + address;
@@ -123,6 +126,41 @@ class SeparateDisksTest {
         .isEqualTo(2);
   }
 
+  @Test
+  void shouldSendPythonCodeWithItsNeighbourAlsoToALaterNode() throws Exception {
+    assumeFalse(Pytest.CURRENT.isEmpty(), "STARLING_TEST_PYTHON is not set");
+    String address = startNode("a", "--submitted-code accept");
+    Path client = Files.createDirectories(folder.resolve("client"));
+    Files.writeString(client.resolve("layers.py"), "from torch.nn import Linear");
+    Files.writeString(
+        client.resolve("net.py"),
+        """
+        import os, layers
+        def make(features, classes):
+            open("made", "w").close()
+            return layers.Linear(features, classes)
+        def picky(features, classes):
+            assert not os.path.exists("data"), "not on this machine"
+            return make(features, classes)
+        """);
+    String train = "train --cluster " + address;
+    String job =
+        " --data digits --learners 2 --update-rate 20 --seconds 3600 --no-baselines --set output.report=false --model python:%snet.py:"
+            .formatted(OWN);
+
+    Process failing = start("client", train + job + "picky --out failed");
+    assertThat(failing.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
+    assertThat(log("client")).contains("node a: ", "line 6, in picky", "not on this machine");
+
+    Process first = start("client", train + job + "make --out run");
+    await("client", first, () -> log("a").contains("clocks start"));
+    first.destroyForcibly().waitFor();
+    startNode("b", "--submitted-code accept --join " + address);
+    await("a", processes.get(0), () -> log("a").contains(" begins"));
+    assertThat(folder.resolve("b/made")).exists();
+    requireExit(start("client", "stop --cluster " + address), ExitCode.OK);
+  }
+
   private String startNode(String name, String options) throws Exception {
     Path data = Files.createDirectories(folder.resolve(name).resolve("data"));
     Files.writeString(
@@ -155,6 +193,7 @@ class SeparateDisksTest {
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve(machine + ".log").toFile());
     builder.environment().put("XDG_CACHE_HOME", OWN + "cache");
+    builder.environment().put(PythonWorker.VARIABLE, Pytest.CURRENT);
     Process process = builder.start();
     processes.add(process);
     return process;

@@ -1,10 +1,10 @@
 package dev.starling.cluster.files;
-import dev.starling.data.DataException;
-import dev.starling.data.ShareableText;
 
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.files.FileMessage.Attached;
 import dev.starling.cluster.files.FileMessage.FileEntry;
+import dev.starling.data.DataException;
+import dev.starling.data.ShareableText;
 import dev.starling.run.RunDescription;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,7 +68,9 @@ final class NodeAttachments {
     if (!failure.isEmpty() && !run.pythonCode().isEmpty()) {
       // A file at the run's path may be another version, which no fingerprint would show.
       throw ShareableText.attachInput(
-          new DataException("cannot fetch the run's code: " + failure), "cannot fetch the run's code", failure);
+          new DataException("cannot fetch the run's code: " + failure),
+          "cannot fetch the run's code",
+          failure);
     }
     return new Located(run, Map.of());
   }
