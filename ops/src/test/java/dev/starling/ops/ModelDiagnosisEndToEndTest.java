@@ -82,53 +82,14 @@ class ModelDiagnosisEndToEndTest {
   }
 
   @Test
-  void shouldNoteTheOptimizerAndTheModelForLargeTables() throws IOException {
+  void shouldNoteTheModelForLargeTables() throws IOException {
     Path data = table("x,y", 10_000, x -> x + "," + (x > 0));
-    RunSummary run = train("a", data, "--updates 50 --lr 0.1");
+    RunSummary run = train("a", data, "--updates 50");
 
     assertThat(run.problems()).isNull();
-    assertThat(run.notes()).hasSize(2);
-    assertThat(text).containsOnlyOnce("--model tabular").contains("--lr selected plain SGD");
+    assertThat(run.notes()).hasSize(1);
+    assertThat(text).containsOnlyOnce("--model tabular");
     assertThat(train("b", data, "--updates 50 --lr 0.01 --optimizer adam --model logistic").notes())
-        .isNull();
-  }
-
-  @Test
-  void shouldNameTheOptimizerThatTheLearningRateAndNotTheMomentumReplaced() throws IOException {
-    Path dense = table("x,y", 200, x -> x + "," + (x > 0));
-    Path sparse =
-        table(
-            "1 5000:1",
-            200,
-            x -> (x > 0 ? "1 1:1 " : "0 2:1 ") + (3 + random.nextInt(4000)) + ":1");
-
-    assertThat(train("a", dense, "--updates 5 --lr 0.1 --model logistic").notes())
-        .singleElement()
-        .asString()
-        .contains("--optimizer adam");
-    assertThat(train("b", sparse, "--updates 5 --lr 0.1 --model logistic").notes())
-        .singleElement()
-        .asString()
-        .contains("--optimizer momentum");
-    assertThat(
-            train("c", dense, "--updates 5 --lr 0.1 --model logistic --set steps.momentum=0")
-                .notes())
-        .isNull();
-  }
-
-  @Test
-  void shouldNotNoteSgdUnderDpSgdWhoseDefaultItIs() throws IOException {
-    Path data = table("x,y", 1000, x -> x + "," + (x > 0));
-    Path schema =
-        Files.writeString(
-            folder.resolve("schema.json"), Capture.of("schema", data.toString()).out());
-
-    assertThat(
-            train(
-                    "a",
-                    data,
-                    "--updates 50 --lr 0.1 --model logistic --dp-epsilon 4 --schema " + schema)
-                .notes())
         .isNull();
   }
 

@@ -38,7 +38,7 @@ class ResumeEndToEndTest {
 
   @Test
   void shouldGoOnAfterAKillWithEveryUpdateCountedOnce() throws Exception {
-    Killed run = killInMidRun();
+    Killed run = killInMidRun("checkpoints");
     Path out = run.out();
     RunDirectory directory = RunDirectory.ofStopped(out);
     double killedSeconds = last(directory).seconds();
@@ -72,20 +72,33 @@ class ResumeEndToEndTest {
   }
 
   @Test
+  void shouldResumeFromAutomaticCheckpointsAndThenRemoveThem() throws Exception {
+    Path out = killInMidRun("auto").out();
+
+    Capture resumed = Capture.of("train", "--resume", out.toString());
+
+    assertThat(resumed.exit()).as(resumed.err()).isEqualTo(ExitCode.OK);
+    assertThat(resumed.err()).contains("4 of 4 learners from their checkpoints");
+    assertThat(out.resolve("model.npy")).exists();
+    assertThat(out.resolve("checkpoints")).doesNotExist();
+    assertThat(Capture.of("train", "--resume", out.toString()).err()).contains("has finished");
+  }
+
+  @Test
   void shouldSayWhyThereIsNothingToGoOnWith() throws Exception {
     assertThat(Capture.of("train", "--resume", folder.resolve("none").toString()).err())
         .contains("there is no run directory");
     assertThat(Capture.of("train", "--resume", folder.toString()).err())
         .contains("its learners were not saved (checkpoint.dir)");
 
-    Path out = killInMidRun().out();
+    Path out = killInMidRun("checkpoints").out();
     Files.writeString(folder.resolve("animals.csv"), "7,7,cat\n", StandardOpenOption.APPEND);
     Capture changed = Capture.of("train", "--resume", out.toString());
     assertThat(changed.exit()).isEqualTo(ExitCode.DATA);
     assertThat(changed.err())
         .contains("the data are not those of the run: 301 samples", " here, and 300 samples");
 
-    try (Stream<Path> files = Files.walk(out.resolve("saved"))) {
+    try (Stream<Path> files = Files.walk(out.resolve("checkpoints"))) {
       for (Path file : (Iterable<Path>) files.filter(Files::isRegularFile)::iterator) {
         Files.write(file, new byte[70]);
       }
@@ -104,10 +117,10 @@ class ResumeEndToEndTest {
   private record Killed(Path out, long updates) {}
 
   /** A busy machine may only come to kill a short run when that is over: then a longer one. */
-  private Killed killInMidRun() throws Exception {
+  private Killed killInMidRun(String checkpoints) throws Exception {
     for (long updates : UPDATES) {
       Path out = folder.resolve("run-" + updates);
-      boolean killed = kill(train(out, updates), out);
+      boolean killed = kill(train(out, updates, checkpoints), out);
       boolean isOver = Files.exists(out.resolve("summary.json"));
       assertThat(killed || isOver).as("what ended by itself has results").isTrue();
       if (!isOver && last(RunDirectory.ofStopped(out)).count(MetricsColumn.UPDATES_MAX) < updates) {
@@ -117,7 +130,7 @@ class ResumeEndToEndTest {
     throw new AssertionError("all runs were over before they could be killed");
   }
 
-  private static Process train(Path out, long updates) throws IOException {
+  private static Process train(Path out, long updates, String checkpoints) throws IOException {
     StringBuilder animals = new StringBuilder();
     for (int i = 0; i < 300; i++) {
       animals.append(i % 7 + "," + i % 5 + List.of(",cat\n", ",dog\n", ",horse\n").get(i % 3));
@@ -128,7 +141,8 @@ class ResumeEndToEndTest {
     command.addAll(List.of("--learners", "4", "--data", data.toString(), "--model", "softmax"));
     command.addAll(List.of("--updates", Long.toString(updates), "--update-rate", "30"));
     command.addAll(List.of("--no-bounds", "--quiet", "--out", out.toString()));
-    command.addAll(List.of("--set", "checkpoint.dir=saved", "--set", "checkpoint.interval=300ms"));
+    command.addAll(
+        List.of("--set", "checkpoint.dir=" + checkpoints, "--set", "checkpoint.interval=300ms"));
     return new ProcessBuilder(command)
         .redirectErrorStream(true)
         .redirectOutput(out.resolveSibling("log").toFile())
@@ -144,7 +158,8 @@ class ResumeEndToEndTest {
     try {
       long deadlineNs =
           SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-      while (process.isAlive() && (count(out.resolve("saved")) < 2 * LEARNERS || rows(out) == 0)) {
+      while (process.isAlive()
+          && (count(out.resolve("checkpoints")) < 2 * LEARNERS || rows(out) == 0)) {
         assertThat(SystemNanoClock.INSTANCE.nanoTime())
             .as("no checkpoints came")
             .isLessThan(deadlineNs);

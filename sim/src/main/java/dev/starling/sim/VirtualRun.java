@@ -26,6 +26,7 @@ import dev.starling.summary.RunEnd;
 import dev.starling.summary.RunMeasurements;
 import dev.starling.version.Version;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -226,7 +227,6 @@ public final class VirtualRun {
         if (result.isScored()) {
           disagreement.add(this.models.of(learner));
         }
-        listener.onStopped(learner);
       }
     }
     RunMeasurements measured =
@@ -251,6 +251,10 @@ public final class VirtualRun {
                 .collect(Collectors.toSet()),
             disagreement.rms(),
             RunMeasurements.Host.virtual(cluster.churn()));
+    int first = listener.onScored(measured.validation());
+    results.stream()
+        .sorted(Comparator.comparing(result -> result.learner() != first))
+        .forEach(result -> listener.onStopped(cluster.learner(result.learner())));
     return new VirtualOutcome(
         measured,
         metrics,

@@ -46,6 +46,11 @@ public interface VirtualRunListener {
    */
   default void onStopped(Learner learner) {}
 
+  /** Receives the final validation scores, and returns the first learner for {@link #onStopped}. */
+  default int onScored(List<LearnerScore> validation) {
+    return 0;
+  }
+
   /** Returns whether to end the run now; polled at each row. */
   default boolean isInterrupted() {
     return false;

@@ -99,7 +99,8 @@ final class DescriptionReader {
             settings.get(Keys.AFTER_MIXING)),
         faults(),
         churn(),
-        new Checkpoints(settings.get(Keys.CHECKPOINT_DIR), settings.get(Keys.CHECKPOINT_INTERVAL)),
+        new Checkpoints(
+            settings.text(Keys.CHECKPOINT_DIR.name()), settings.get(Keys.CHECKPOINT_INTERVAL)),
         FilePaths.absolute("run.from", settings.get(Keys.FROM)),
         settings.get(Keys.STAGES),
         Stream.of(settings.get(Keys.STAGE_NODES).split("[,;]", -1))
@@ -173,7 +174,7 @@ final class DescriptionReader {
         untilAccuracy(),
         settings.get(Keys.PATIENCE),
         settings.unlessAuto(Keys.UPDATES).isEmpty(),
-        settings.get(Keys.KEEP_BEST).equals("on"));
+        settings.unlessAuto(Keys.KEEP_BEST).orElse("off").equals("on"));
   }
 
   private double untilAccuracy() {

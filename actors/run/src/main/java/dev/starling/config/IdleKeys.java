@@ -104,7 +104,7 @@ final class IdleKeys {
     if (command.isSimulated()) {
       ofSimulation();
     } else {
-      ofRealTime();
+      ofRealTime(command);
     }
     ofAlgorithm();
     ofGossip();
@@ -154,7 +154,7 @@ final class IdleKeys {
     when(command == SITES, keys("bounds.")).because("the submitter has no data for baselines");
   }
 
-  private void ofRealTime() {
+  private void ofRealTime(RunCommand command) {
     for (Key<?> key : Keys.all()) {
       String other = IN_REAL_TIME.getOrDefault(key.name(), "");
       String use = other.isEmpty() ? "" : "; in real time, use " + other;
@@ -167,7 +167,8 @@ final class IdleKeys {
     when(noneSet("faults.loss", "faults.delay", "faults.duplication"), "faults.links")
         .because(
             "it selects the links for faults.loss, faults.delay and faults.duplication, and none is set");
-    when(noneSet("checkpoint.dir"), "checkpoint.interval")
+    boolean isAutomatic = run.checkpoints().isAutomatic() && command != CLUSTER;
+    when(!run.checkpoints().isOn() && !isAutomatic, "checkpoint.interval")
         .because("checkpoint.dir names no directory");
     when(run.churn().events().isEmpty(), "churn.detection")
         .because("no learner crashes or joins without churn.events or churn.trace");

@@ -9,7 +9,6 @@ import static dev.starling.keys.Keys.MEAN_UPDATES;
 import static dev.starling.keys.Keys.OPTIMIZER;
 import static dev.starling.keys.Keys.PLACEMENT;
 import static dev.starling.keys.Keys.STAGES;
-import static dev.starling.keys.Keys.STEP_SIZE;
 import static dev.starling.keys.Keys.TAU;
 
 import dev.starling.algorithm.Setting;
@@ -66,10 +65,10 @@ final class LengthRules {
 
   /**
    * Enlarges Adam's batches if an epoch has steps to spare: a step's fixed cost and its noise both
-   * fall. A stated learning rate was chosen for the default batch size, and keeps it.
+   * fall.
    */
   static Choice<Integer> batch(Inputs in) {
-    if (in.stated(STEP_SIZE).isPresent() || !followsData(in) || !in.is(OPTIMIZER, "adam")) {
+    if (!followsData(in) || !in.is(OPTIMIZER, "adam")) {
       return null;
     }
     int batch =

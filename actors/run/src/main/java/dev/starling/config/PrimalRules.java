@@ -4,6 +4,7 @@ import static dev.starling.keys.Keys.ALGORITHM;
 import static dev.starling.keys.Keys.CAPACITY;
 import static dev.starling.keys.Keys.CLOCK;
 import static dev.starling.keys.Keys.DP_EPSILON;
+import static dev.starling.keys.Keys.LEARNERS;
 import static dev.starling.keys.Keys.MIXING;
 import static dev.starling.keys.Keys.NETWORK_BANDWIDTH;
 import static dev.starling.keys.Keys.PLACEMENT;
@@ -24,6 +25,7 @@ final class PrimalRules {
   /** The keys that {@link #applies} reads. */
   static final Key<?>[] KEYS = {
     ALGORITHM,
+    LEARNERS,
     SOURCE,
     SPLIT,
     PLACEMENT,
@@ -45,7 +47,9 @@ final class PrimalRules {
 
   /** Returns whether a run of two or more learners uses the algorithm, by name or by default. */
   static boolean applies(Inputs in) {
-    if (in.stated(ALGORITHM).isPresent()) {
+    // A single learner gets plain gossip by default, and stating that must change nothing.
+    if (in.stated(ALGORITHM).isPresent()
+        && !(in.is(ALGORITHM, AlgorithmSettings.GOSSIP.name()) && in.is(LEARNERS, 1))) {
       return isChosen(in);
     }
     return in.sites().isEmpty()

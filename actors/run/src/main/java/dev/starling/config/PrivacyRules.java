@@ -6,7 +6,6 @@ import static dev.starling.keys.Keys.DP_EPSILON;
 import static dev.starling.keys.Keys.DP_PARAMETER_NOISE;
 import static dev.starling.keys.Keys.DP_SAMPLING_RATE;
 import static dev.starling.keys.Keys.MODEL;
-import static dev.starling.keys.Keys.MOMENTUM;
 import static dev.starling.keys.Keys.OPTIMIZER;
 import static dev.starling.keys.Keys.STEP_SIZE;
 import static dev.starling.keys.Keys.TAU;
@@ -29,7 +28,7 @@ final class PrivacyRules {
           Rule.of(DP_SAMPLING_RATE, PrivacyRules::samplingRate)
               .reads(DP_EPSILON, DP_DELTA, UPDATES, TAU, BATCH),
           Rule.of(DP_PARAMETER_NOISE, PrivacyRules::parameterNoise)
-              .reads(DP_EPSILON, MODEL, OPTIMIZER, STEP_SIZE, MOMENTUM));
+              .reads(DP_EPSILON, MODEL, OPTIMIZER, STEP_SIZE));
 
   /** Steps at σ₁ = 1. A larger budget bears more steps; ε = 1 at δ = 1e-4 gets 200. */
   private static final double STEPS_AT_UNIT_NOISE = 700;
@@ -44,12 +43,14 @@ final class PrivacyRules {
 
   private PrivacyRules() {}
 
-  /** Returns whether the run uses DP-SGD, and leaves its plain SGD steps to Starling. */
+  /** Returns whether the run uses DP-SGD with plain SGD steps, for which the defaults are made. */
   static boolean choosesSteps(Inputs in) {
-    return in.get(DP_EPSILON) > 0
-        && in.stated(STEP_SIZE).isEmpty()
-        && in.stated(MOMENTUM).isEmpty()
-        && in.stated(OPTIMIZER).orElse("sgd").equals("sgd");
+    return in.get(DP_EPSILON) > 0 && in.is(OPTIMIZER, "sgd");
+  }
+
+  /** Only a linear classifier has a loss that stays flat and convex under long, noisy steps. */
+  static double defaultRate(String model) {
+    return model.equals("logistic") || model.equals("softmax") ? 0.5 : 0.2;
   }
 
   static Choice<Long> updates(Inputs in) {
@@ -73,12 +74,17 @@ final class PrivacyRules {
 
   private static Choice<Double> parameterNoise(Inputs in) {
     if (choosesSteps(in)) {
+      // Where the limit lowers the rate, a fixed limit would leave steps.size without effect.
+      double factor = in.get(STEP_SIZE) / defaultRate(in.get(MODEL));
       return Choice.of(
-          in.is(MODEL, "linear") ? 0.07 : 0.2, "the default of DP-SGD for " + in.get(MODEL));
+          factor * (in.is(MODEL, "linear") ? 0.07 : 0.2),
+          "the default of DP-SGD for "
+              + in.get(MODEL)
+              + (factor == 1 ? "" : ", in proportion to steps.size"));
     }
     return in.get(DP_EPSILON) == 0
         ? UNUSED
-        : Choice.of(0.0, "no limit, since a learning rate, a momentum or another optimizer is set");
+        : Choice.of(0.0, "no limit, since the optimizer is not sgd");
   }
 
   private static double singleStepNoise(Inputs in) {

@@ -21,7 +21,6 @@ import static dev.starling.keys.Keys.SCHEMA;
 import static dev.starling.keys.Keys.SOURCE;
 import static dev.starling.keys.Keys.SPLIT;
 import static dev.starling.keys.Keys.STAGES;
-import static dev.starling.keys.Keys.STEP_SIZE;
 import static dev.starling.keys.Keys.TAU;
 import static dev.starling.keys.Keys.UPDATES;
 import static dev.starling.keys.Keys.UPDATE_RATE;
@@ -64,9 +63,7 @@ final class RunRules {
               .reads(SCHEDULE, EPOCHS)
               .reads(LinearSiteRules.KEYS)
               .alsoFor("0"),
-          Rule.of(BATCH, RunRules::batch)
-              .reads(MODEL, STEP_SIZE, OPTIMIZER)
-              .reads(PrimalRules.KEYS),
+          Rule.of(BATCH, RunRules::batch).reads(MODEL, OPTIMIZER).reads(PrimalRules.KEYS),
           Rule.of(CLOCK, RunRules::clock),
           Rule.of(EVALUATION, RunRules::evaluation),
           Rule.of(UPDATE_RATE, RunRules::updateRate).reads(CLOCK, DP_EPSILON),

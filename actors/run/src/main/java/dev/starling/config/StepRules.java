@@ -37,7 +37,7 @@ final class StepRules {
       List.of(
           Rule.of(OPTIMIZER, StepRules::optimizer)
               .reads(SOURCE, SPLIT, PLACEMENT, MODEL)
-              .reads(FROM, ALGORITHM, STEP_SIZE, MOMENTUM, DP_EPSILON)
+              .reads(FROM, ALGORITHM, MOMENTUM, DP_EPSILON)
               .reads(LinearSiteRules.KEYS),
           Rule.of(STEP_SIZE, StepRules::learningRate)
               .reads(SOURCE, MODEL, FROM, ALGORITHM)
@@ -79,28 +79,24 @@ final class StepRules {
   }
 
   private static Choice<String> optimizer(Inputs in) {
-    Optional<Double> momentum = in.stated(MOMENTUM);
-    if (PrivacyRules.choosesSteps(in)) {
-      return Choice.of("sgd", "the default of DP-SGD");
-    }
-    if (in.algorithm().has(Capability.MOMENTUM_BY_DEFAULT)) {
+    Choice<String> usual;
+    if (in.get(DP_EPSILON) > 0) {
+      usual = Choice.of("sgd", "the default of DP-SGD");
+    } else if (in.algorithm().has(Capability.MOMENTUM_BY_DEFAULT)) {
       return Choice.of("momentum", in.algorithm().name() + " is defined with momentum");
-    }
-    if (traits(in).embedsColumns()) {
+    } else if (traits(in).embedsColumns()) {
       return Choice.of("adam", "the optimizer of tabular");
+    } else {
+      usual = optimizerByData(in);
     }
-    Choice<String> byData = optimizerByData(in);
-    String selected = momentum.orElse(0.0) > 0 ? "momentum" : "sgd";
-    if ((momentum.isEmpty() && in.stated(STEP_SIZE).isEmpty()) || selected.equals(byData.value())) {
-      return byData;
-    }
-    String replaced = in.get(DP_EPSILON) > 0 ? "sgd" : byData.value();
-    String reason =
-        selected.equals(replaced)
-            ? "the default of DP-SGD"
-            : "selected by %s in place of %s; set steps.optimizer to choose"
-                .formatted(momentum.isPresent() ? MOMENTUM : STEP_SIZE, replaced);
-    return Choice.of(selected, reason).announced();
+    // The names sgd and momentum stand for one rule, without and with momentum. Adam takes it as
+    // β₁.
+    String selected =
+        in.stated(MOMENTUM).map(beta -> beta > 0 ? "momentum" : "sgd").orElse(usual.value());
+    return usual.value().equals("adam") || usual.value().equals(selected)
+        ? usual
+        : Choice.of(selected, "selected by %s in place of %s".formatted(MOMENTUM, usual.value()))
+            .announced();
   }
 
   private static Choice<String> optimizerByData(Inputs in) {
@@ -123,9 +119,7 @@ final class StepRules {
     String model = in.get(MODEL);
     String optimizer = in.get(OPTIMIZER);
     if (PrivacyRules.choosesSteps(in)) {
-      // Only a linear classifier has a loss that stays flat and convex under long, noisy steps.
-      boolean isLinearClassifier = model.equals("logistic") || model.equals("softmax");
-      return Choice.of(isLinearClassifier ? 0.5 : 0.2, "the default of DP-SGD for " + model);
+      return Choice.of(PrivacyRules.defaultRate(model), "the default of DP-SGD for " + model);
     }
     if (optimizer.equals("adam") && traits(in).embedsColumns()) {
       return Choice.of(TABULAR_RATE, "the rate of tabular");

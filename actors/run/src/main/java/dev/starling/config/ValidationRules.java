@@ -68,8 +68,10 @@ final class ValidationRules {
         return Choice.of("on", "no length is stated, and the table has enough rows to validate on");
       }
     }
-    return Choice.of(
-        "off", "only for a large table, run.from or a plateau, without a stated length");
+    Choice<String> off =
+        Choice.of("off", "only for a large table, run.from or a plateau, without a stated length");
+    // Unlike a stated off, auto still keeps a start model that is clearly better.
+    return in.is(FROM, "") ? off : off.keptAuto();
   }
 
   private static boolean mayDecide(Inputs in) {

@@ -353,7 +353,7 @@ public final class Keys {
           .help(
               "Batch size: samples per mini-batch.",
               "Small batches give noisy gradients; large ones give fewer steps in the same"
-                  + " time. If this key and steps.size are unset, adam on a table takes 64, 128 or 256 from 128,000, 256,000 or 512,000 training rows on."
+                  + " time. If this key is unset, adam on a table takes 64, 128 or 256 from 128,000, 256,000 or 512,000 training rows on."
                   + " The model tabular takes 256 unless this key is set, so 'starling config' prints the key as a comment.");
 
   public static final Key<String> OPTIMIZER =
@@ -365,7 +365,7 @@ public final class Keys {
                   + " parameter; momentum is the heavy ball, and keeps one.")
           .auto(
               "sgd",
-              "adam for a table that is partitioned iid or by quantity, momentum for dmsgd or a linear model on sparse data, else sgd; setting steps.size or steps.momentum selects sgd or momentum; the model tabular keeps adam",
+              "adam for a table that is partitioned iid or by quantity, momentum for dmsgd or a linear model on sparse data, else sgd; steps.momentum chooses between sgd and momentum; the model tabular takes adam",
               "With data.placement = local, the partitions of a table do not count as IID. Among sites, logistic and softmax take momentum, and linear takes adam");
 
   public static final Key<Double> STEP_SIZE =
@@ -472,7 +472,7 @@ public final class Keys {
               "The limit assumes sgd. Few rows and a small budget give a low learning rate.")
           .auto(
               "0",
-              "0.2, or 0.07 for linear; 0 if a learning rate, a momentum or another optimizer is set");
+              "0.2, or 0.07 for linear, times steps.size over its default; 0 for another optimizer than sgd");
 
   // clock
 
@@ -995,12 +995,15 @@ public final class Keys {
   // checkpoint
 
   public static final Key<String> CHECKPOINT_DIR =
-      text("checkpoint.dir", "")
+      text("checkpoint.dir", "auto")
           .help(
               "Directory of the learners' checkpoints, for train --resume and for learners"
                   + " whose node is lost; empty for none.",
               "Relative to the run directory; train --cluster requires an absolute path that"
-                  + " each node can write, on a shared or its own disk. With DP-SGD it must be shared: a learner takes no step on a node that lacks its privacy ledger. Real time only.");
+                  + " each node can write, on a shared or its own disk. With DP-SGD it must be shared: a learner takes no step on a node that lacks its privacy ledger. Real time only.")
+          .auto(
+              "",
+              "on one machine, the folder checkpoints, used after five intervals and removed when the run has finished; else none");
 
   public static final Key<Double> CHECKPOINT_INTERVAL =
       duration("checkpoint.interval", "10s", "[0.1, 86400]")

@@ -1,6 +1,7 @@
 package dev.starling.run;
 
 import dev.starling.check.Check;
+import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 
 /**
@@ -13,16 +14,25 @@ import dev.starling.keys.Keys;
  * @param part number of times that the run has been resumed
  * @param fromSeconds run time at which this part begins
  * @param fromUpdates updates of all learners in the checkpoints from which this part begins
+ * @param isAutomatic whether the user has left {@code checkpoint.dir} to Starling
  */
 public record Checkpoints(
-    String directory, double intervalSeconds, int part, double fromSeconds, long fromUpdates) {
+    String directory,
+    double intervalSeconds,
+    int part,
+    double fromSeconds,
+    long fromUpdates,
+    boolean isAutomatic) {
+  /** With the default interval of 10 s, every learner has been saved after a minute. */
+  private static final int QUIET_INTERVALS = 5;
+
   private static final int MAX_PARTS = 2_047;
 
   /** Bits of an incarnation that count a learner's restarts within a part; 23 with the part's. */
   private static final int RETURNS_BITS = 12;
 
   /** Checkpoints disabled. */
-  public static final Checkpoints NONE = new Checkpoints("", 10, 0, 0, 0);
+  public static final Checkpoints NONE = new Checkpoints("", 10);
 
   public Checkpoints {
     Keys.CHECKPOINT_INTERVAL.require(intervalSeconds);
@@ -31,9 +41,25 @@ public record Checkpoints(
     Check.atLeast("updates before the part", (double) fromUpdates, 0);
   }
 
-  /** Creates the settings for the first part of a run. */
+  /** Creates the settings for the first part of a run. Automatic checkpoints start disabled. */
   public Checkpoints(String directory, double intervalSeconds) {
-    this(directory, intervalSeconds, 0, 0, 0);
+    this(
+        directory.equals(Key.AUTO) ? "" : directory,
+        intervalSeconds,
+        0,
+        0,
+        0,
+        directory.equals(Key.AUTO));
+  }
+
+  /** Returns a copy for a run on one machine, where automatic checkpoints are enabled. */
+  public Checkpoints onOneMachine() {
+    return isAutomatic ? in("checkpoints") : this;
+  }
+
+  /** Returns the run time before which nothing is saved, so that a short run pays nothing. */
+  public double quietSeconds() {
+    return isAutomatic && !isResumed() ? QUIET_INTERVALS * intervalSeconds : 0;
   }
 
   /** Returns whether checkpoints are enabled. */
@@ -57,16 +83,16 @@ public record Checkpoints(
 
   /** Returns a copy with another directory. */
   public Checkpoints in(String other) {
-    return new Checkpoints(other, intervalSeconds, part, fromSeconds, fromUpdates);
+    return new Checkpoints(other, intervalSeconds, part, fromSeconds, fromUpdates, isAutomatic);
   }
 
   /** Returns a copy for part {@code next}, which begins at run time {@code seconds}. */
   public Checkpoints resumed(int next, double seconds) {
-    return new Checkpoints(directory, intervalSeconds, next, seconds, fromUpdates);
+    return new Checkpoints(directory, intervalSeconds, next, seconds, fromUpdates, isAutomatic);
   }
 
   /** Returns a copy whose part begins after {@code updates} updates of all learners. */
   public Checkpoints after(long updates) {
-    return new Checkpoints(directory, intervalSeconds, part, fromSeconds, updates);
+    return new Checkpoints(directory, intervalSeconds, part, fromSeconds, updates, isAutomatic);
   }
 }

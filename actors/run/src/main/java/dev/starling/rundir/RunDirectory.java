@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 
 /**
  * The output directory of a run, and the names of its files. Every file but {@code metrics.csv},
@@ -43,8 +44,8 @@ public final class RunDirectory {
    * @throws UncheckedIOException if it cannot be created
    */
   public static RunDirectory create(Path directory) {
+    requireFresh(directory);
     try {
-      requireFresh(directory);
       Files.createDirectories(directory);
       return new RunDirectory(directory);
     } catch (IOException e) {
@@ -79,7 +80,7 @@ public final class RunDirectory {
     }
     if (!Files.isRegularFile(run.resume()) || !Files.isRegularFile(run.config())) {
       throw new IllegalArgumentException(
-          "%s cannot be resumed: it has no %s, since its learners were not saved (checkpoint.dir)"
+          "%s cannot be resumed: it has no %s, since it has finished, or its learners were not saved (checkpoint.dir)"
               .formatted(directory, run.resume().getFileName()));
     }
     return run;
@@ -352,11 +353,18 @@ public final class RunDirectory {
       contents.writeTo(unfinished);
       Platform.current().replace(unfinished, file);
     } catch (IOException e) {
+      // On a full disk, the fragment takes room that the next file needs.
+      IoUtil.delete(unfinished.toFile(), true);
       throw new UncheckedIOException("cannot write " + file + ": " + IoErrors.reason(e), e);
     }
   }
 
-  private static void requireFresh(Path directory) throws IOException {
+  /**
+   * Checks that a new run could take the directory.
+   *
+   * @throws IllegalArgumentException if it is a file, or is not empty
+   */
+  public static void requireFresh(Path directory) {
     if (!Files.exists(directory)) {
       return;
     }
@@ -370,9 +378,11 @@ public final class RunDirectory {
           entries.filter(entry -> !entry.equals(leftBehind)).sorted().findFirst().orElse(null);
       if (first != null) {
         throw new IllegalArgumentException(
-            "run directory %s is not empty (it holds %s): name a new one or empty it"
+            "run directory %s is not empty (it holds %s): name a new one"
                 .formatted(directory, first.getFileName()));
       }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + directory + ": " + IoErrors.reason(e), e);
     }
   }
 }

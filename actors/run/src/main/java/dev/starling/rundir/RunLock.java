@@ -4,68 +4,124 @@ import dev.starling.saved.IoErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Advisory file lock that tells other processes that this one is writing to a run directory. The
- * operating system releases the lock however the process ends, so a leftover lock file means
- * nothing. The lock is shared, because one process may take over a run that another is following.
- * On a file system without locks it is never reported as held. Used by one thread.
+ * Advisory file lock by which a command claims its output. The operating system releases the lock
+ * however the process ends, so a leftover lock file means nothing. A file system without locks
+ * grants every claim, and never reports one. Thread-safe.
+ *
+ * <p>The owner locks one byte exclusively. Every writer shares the lock of a second byte, because
+ * one process may take over a cluster's run that another is following.
  */
 public final class RunLock implements AutoCloseable {
+  private static final int OWNER = 0;
+  private static final int WRITERS = 1;
+
   private final Path file;
   private final FileChannel channel;
+  private FileLock writing;
 
-  private RunLock(Path file, FileChannel channel) {
+  /** The directory that the claim has created; null if none. */
+  private Path created;
+
+  private RunLock(Path file) throws IOException {
     this.file = file;
-    this.channel = channel;
+    channel =
+        FileChannel.open(
+            file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
   }
 
   /**
-   * Acquires the shared lock.
+   * Claims the directory of a new run, like {@link #claim(RunDirectory)}.
    *
-   * @throws UncheckedIOException if the lock file cannot be created
+   * @throws IllegalArgumentException also if it is not empty
    */
-  public static RunLock take(RunDirectory directory) {
-    Path file = directory.lock();
+  public static RunLock claimEmpty(RunDirectory directory) {
+    RunLock lock = claim(directory);
     try {
-      FileChannel channel =
-          FileChannel.open(
-              file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-      lock(channel, true);
-      return new RunLock(file, channel);
-    } catch (IOException fault) {
-      throw new UncheckedIOException("cannot write " + file + ": " + IoErrors.reason(fault), fault);
+      RunDirectory.requireFresh(directory.root());
+      return lock;
+    } catch (RuntimeException notEmpty) {
+      lock.close();
+      throw notEmpty;
     }
+  }
+
+  /**
+   * Claims a directory. Creates it if necessary, and {@link #close} then removes it if it is empty.
+   *
+   * @throws IllegalArgumentException if another command has claimed it
+   * @throws UncheckedIOException if it cannot be written
+   */
+  public static RunLock claim(RunDirectory directory) {
+    boolean isNew = !Files.isDirectory(directory.root());
+    if (isNew) {
+      RunDirectory.create(directory.root());
+    }
+    try {
+      RunLock lock = claim(directory.root(), directory.lock());
+      lock.created = isNew ? directory.root() : null;
+      return lock;
+    } catch (IOException fault) {
+      throw unwritable(directory, fault);
+    }
+  }
+
+  /**
+   * Claims {@code output} through the lock file {@code file}.
+   *
+   * @throws IllegalArgumentException if another command has claimed it
+   */
+  public static RunLock claim(Path output, Path file) throws IOException {
+    RunLock lock = new RunLock(file);
+    // A file that has vanished was deleted by the last owner, and its lock excludes nobody.
+    if (!lock.tryLock(OWNER, false) || Files.notExists(file)) {
+      lock.channel.close();
+      throw new IllegalArgumentException(
+          output + " is in use by another command: wait for it to end, or name another output");
+    }
+    lock.tryLock(WRITERS, true);
+    return lock;
+  }
+
+  /** Joins the writers of a cluster's run, among which the cluster chooses. */
+  public static RunLock share(RunDirectory directory) {
+    try {
+      RunLock lock = new RunLock(directory.lock());
+      lock.tryLock(WRITERS, true);
+      return lock;
+    } catch (IOException fault) {
+      throw unwritable(directory, fault);
+    }
+  }
+
+  private static UncheckedIOException unwritable(RunDirectory directory, IOException fault) {
+    return new UncheckedIOException(
+        "cannot write to " + directory.root() + ": " + IoErrors.reason(fault), fault);
   }
 
   /** Returns true if a process is currently writing to the directory. */
   public static boolean isHeld(RunDirectory directory) {
-    return isHeld(directory.lock());
-  }
-
-  private static boolean isHeld(Path file) {
-    if (!Files.isRegularFile(file)) {
-      return false;
-    }
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      return !lock(channel, false);
-    } catch (IOException unreadable) {
+    try (FileChannel channel = FileChannel.open(directory.lock(), StandardOpenOption.WRITE)) {
+      return channel.tryLock(WRITERS, 1, false) == null;
+    } catch (OverlappingFileLockException here) {
+      return true;
+    } catch (IOException absentOrWithoutLocks) {
       return false;
     }
   }
 
-  /**
-   * Locks the file for as long as the channel is open.
-   *
-   * @return false if a conflicting lock is held
-   */
-  private static boolean lock(FileChannel channel, boolean isShared) {
+  /** Locks a byte until the channel is closed; returns false if a conflicting lock is held. */
+  private synchronized boolean tryLock(int position, boolean isShared) {
     try {
-      return channel.tryLock(0, Long.MAX_VALUE, isShared) != null;
+      FileLock lock = channel.tryLock(position, 1, isShared);
+      writing = isShared ? lock : writing;
+      return lock != null;
     } catch (OverlappingFileLockException here) {
       return false;
     } catch (IOException noLocks) {
@@ -73,16 +129,26 @@ public final class RunLock implements AutoCloseable {
     }
   }
 
-  /** Releases the lock, and deletes the lock file unless another process holds it. */
+  /** Releases the lock, and deletes the lock file unless another process writes. Idempotent. */
   @Override
-  public void close() {
+  public synchronized void close() {
+    if (!channel.isOpen()) {
+      return;
+    }
     try {
-      channel.close();
-      if (!isHeld(file)) {
-        Files.deleteIfExists(file);
+      try (channel) {
+        if (writing != null) {
+          writing.release();
+        }
+        if (tryLock(WRITERS, false)) {
+          Files.deleteIfExists(file);
+        }
+      }
+      if (created != null) {
+        Files.delete(created);
       }
     } catch (IOException left) {
-      // A leftover lock file is harmless when no process holds it.
+      // The directory has results, or a lock file is left, which is harmless.
     }
   }
 }

@@ -100,6 +100,10 @@ public final class RunMigration {
     }
     Map<String, Object> absent = new HashMap<>();
     ABSENT.forEach((key, value) -> absent.put(key.name(), value));
+    if (!stored.hasPath(Keys.OPTIMIZER.name()) && stored.hasPath(Keys.MOMENTUM.name())) {
+      boolean hasMomentum = stored.getDouble(Keys.MOMENTUM.name()) > 0;
+      absent.put(Keys.OPTIMIZER.name(), hasMomentum ? "momentum" : "sgd");
+    }
     return ConfigFactory.parseMap(pinned)
         .withFallback(withRenamedSettings(stored.withoutPath(BEHAVIOUR)))
         .withFallback(ConfigFactory.parseMap(absent));
@@ -110,8 +114,11 @@ public final class RunMigration {
    * configuration, or the output of {@code starling config}. It starts a run under today's rules.
    */
   public static Config ofCompleteFile(Config file) {
+    // Up to release 0.7, an empty directory was the default and no choice.
+    boolean hasFormerDefault = file.hasPath(BEHAVIOUR) && has(file, Keys.CHECKPOINT_DIR, "");
     return withRenamedSettings(
-        file.withoutPath(BEHAVIOUR)
+        (hasFormerDefault ? file.withoutPath(Keys.CHECKPOINT_DIR.name()) : file)
+            .withoutPath(BEHAVIOUR)
             .withoutPath(Keys.READING.name())
             .withoutPath(Keys.SPLIT_BINS.name()));
   }

@@ -27,6 +27,10 @@ public final class RunSummariser {
       RunMeasurements measured, String version, Double worstSecondsTo80, Baselines baselines) {
     RunDescription run = measured.run();
     RunMeasurements.Host host = measured.host();
+    boolean hasCheckpoints =
+        host.isRealTime()
+            && run.checkpoints().isOn()
+            && measured.seconds() >= run.checkpoints().quietSeconds();
     return RunSummary.builder(identity(measured, version))
         .accuracy(
             AccuracySummary.of(
@@ -42,8 +46,7 @@ public final class RunSummariser {
         .anchor(AnchorSummary.of(measured))
         .divergence(divergence(measured))
         .lanes(host.isRealTime() ? LaneShares.of(measured) : null)
-        .checkpoints(
-            host.isRealTime() && run.checkpoints().isOn() ? CheckpointSummary.of(measured) : null)
+        .checkpoints(hasCheckpoints ? CheckpointSummary.of(measured) : null)
         .memory(MemorySummary.of(measured.last().memory(), run.learners()))
         .churn(host.churn())
         .departures(host.departures())

@@ -132,8 +132,9 @@ class LengthRulesTest {
   }
 
   @Test
-  void shouldKeepTheBatchSizeForAStatedLearningRate() {
-    assertThat(load(large, "steps.size=0.003", "steps.optimizer=adam").describe().steps().batch())
-        .isEqualTo(32);
+  void shouldEnlargeTheBatchesWhateverTheLearningRate() {
+    assertThat(load(large, "steps.size=0.003").describe().steps().batch())
+        .isEqualTo(load(large).describe().steps().batch())
+        .isGreaterThan(32);
   }
 }

@@ -33,6 +33,7 @@ class LinearSiteRulesTest {
     "linear, 500, 1000 adam 0.05 0.002",
     "logistic, 20000, 2000 momentum 0.4 0.00005",
     "logistic, 100000, 3000 momentum 0.4 0.00001",
+    "logistic steps.size=0.1, 500, 1000 momentum 0.1 0.002",
     "logistic, 0, 1000 momentum 0.4 0",
     "linear, 0, 1000 adam 0.05 0",
     "logistic run.updates=70, 20000, 70 momentum 0.4 0.00005",
@@ -46,7 +47,6 @@ class LinearSiteRulesTest {
   /** The values are those of release 0.6. */
   @ParameterizedTest
   @CsvSource({
-    "logistic steps.size=0.1, 1000 sgd 0.1 0.002",
     "logistic steps.optimizer=sgd, 1000 sgd 0.03 0.002",
     "logistic steps.optimizer=adam, 1000 adam 0.01 0.1",
     "linear steps.optimizer=momentum, 1000 momentum 0.003 0.002",
@@ -65,9 +65,13 @@ class LinearSiteRulesTest {
     assertThat(steps(load("logistic", 500, true))).isEqualTo("1000 sgd 0.03 0.002");
   }
 
-  /** The values are those of release 0.6. */
+  /** The defaults are those of release 0.6. */
   @ParameterizedTest
-  @CsvSource({"logistic, 200 sgd 0.5 0, 0.2", "linear, 200 sgd 0.2 0, 0.07"})
+  @CsvSource({
+    "logistic, 200 sgd 0.5 0, 0.2",
+    "linear, 200 sgd 0.2 0, 0.07",
+    "logistic steps.size=0.25, 200 sgd 0.25 0, 0.1"
+  })
   void shouldLeaveDpSgdItsLengthAndItsSteps(String model, String expected, String noise) {
     RunConfig config = load(model + " privacy.epsilon=1 privacy.delta=1e-4", 100_000, false);
 

@@ -37,12 +37,6 @@ class ResolverTest {
   private static final int RUNS_PER_DATA = 6;
   private static final int QUICK_RUNS_PER_DATA = 2;
 
-  /** The exceptions in "Training defaults": without a stated optimizer, these keys select one. */
-  private static final Set<Key<?>> SELECT_THE_OPTIMIZER = Set.of(Keys.STEP_SIZE, Keys.MOMENTUM);
-
-  /** Under DP-SGD, these keys replace the sampling rate or the limit of the noise. */
-  private static final Set<Key<?>> OF_DP_SGD = Set.of(Keys.BATCH, Keys.STEP_SIZE, Keys.MOMENTUM);
-
   /** Each run draws at most one setting from each list. */
   private static final List<List<String>> SETTINGS =
       List.of(
@@ -146,15 +140,8 @@ class ResolverTest {
               .as(what)
               .isEqualTo(bySet.render());
         }
-        if (SELECT_THE_OPTIMIZER.contains(key)
-            && !isPrivate
-            && !values(bySet).get("steps.optimizer").equals(resolved.get("steps.optimizer"))) {
-          assertThat(bySet.announced())
-              .as(what)
-              .anyMatch(
-                  value ->
-                      value.key().equals("steps.optimizer") && value.reason().contains(key.name()));
-        } else if (!(isPrivate && OF_DP_SGD.contains(key))) {
+        // Under DP-SGD no batch size is derived, and a stated one replaces the sampling rate.
+        if (!(isPrivate && key.equals(Keys.BATCH))) {
           assertThat(values(bySet)).as(what).isEqualTo(resolved);
         }
       }
@@ -259,6 +246,7 @@ class ResolverTest {
                 .filter(
                     key -> key.defaultText().equals(Key.AUTO) && !Resolver.RULES.containsKey(key)))
         .containsExactlyInAnyOrder(
+            Keys.CHECKPOINT_DIR,
             Keys.HEADER,
             Keys.SHARDED,
             Keys.DATA_SEED,
@@ -284,9 +272,9 @@ class ResolverTest {
     "steps.size=0.1, ''",
     "gossip.weight=0.5 gossip.mixing=uniform gossip.protocol=push, ''",
     "data.source=@/classes.csv steps.size=0.01 steps.optimizer=adam, ''",
-    "data.source=@/classes.csv steps.size=0.01, steps.optimizer = sgd: selected by steps.size",
+    "data.source=@/classes.csv steps.size=0.01 steps.momentum=0.5, ''",
     "steps.momentum=0.9, steps.optimizer = momentum: selected by steps.momentum",
-    "data.source=@/classes.csv data.schema=@/schema.json privacy.epsilon=1 steps.size=0.01, steps.optimizer = sgd: the default of DP-SGD",
+    "data.source=@/classes.csv data.schema=@/schema.json privacy.epsilon=1 steps.size=0.01, ''",
     "data.source=@/classes.csv data.schema=@/schema.json privacy.epsilon=1 steps.momentum=0.9, steps.optimizer = momentum: selected by steps.momentum in place of sgd",
     "steps.tau=1, gossip.between-machines = push: selected by steps.tau",
     "steps.atomic=true, gossip.between-machines = push: selected by steps.atomic",
@@ -331,16 +319,11 @@ class ResolverTest {
     RunConfig config = SiteConfig.load(keys, 3, 30_000, 5, false);
 
     for (DerivedValue value : config.derived()) {
-      if (!(keys.containsKey("privacy.epsilon") && OF_DP_SGD.contains(Keys.named(value.key())))) {
-        Map<String, String> more = new TreeMap<>(keys);
-        more.put(value.key(), value.value());
-        if (SELECT_THE_OPTIMIZER.contains(Keys.named(value.key()))) {
-          more.put(Keys.OPTIMIZER.name(), config.text(Keys.OPTIMIZER.name()));
-        }
-        assertThat(values(SiteConfig.load(more, 3, 30_000, 5, false)))
-            .as("%s", value)
-            .isEqualTo(values(config));
-      }
+      Map<String, String> more = new TreeMap<>(keys);
+      more.put(value.key(), value.value());
+      assertThat(values(SiteConfig.load(more, 3, 30_000, 5, false)))
+          .as("%s", value)
+          .isEqualTo(values(config));
     }
   }
 

@@ -165,7 +165,8 @@ class RunConfigTest {
     assertThat(saved).isEqualTo(new Checkpoints("saved", 2));
     assertThatThrownBy(() -> set("checkpoint.interval=1ms"))
         .hasMessageContaining("checkpoint.interval must lie in [0.1, 86400], was 0.001");
-    assertThat(set("checkpoint.interval=2s").warnings(RunCommand.TRAIN))
+    assertThat(set("checkpoint.interval=2s").warnings(RunCommand.TRAIN)).isEmpty();
+    assertThat(set("checkpoint.interval=2s").warnings(RunCommand.CLUSTER))
         .singleElement()
         .asString()
         .endsWith("checkpoint.interval = 2s has no effect: checkpoint.dir names no directory");

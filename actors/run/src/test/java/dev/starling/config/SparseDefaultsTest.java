@@ -26,7 +26,7 @@ class SparseDefaultsTest {
     "run.model=logistic data.placement=local, gossip, momentum, 7.5, 0",
     "run.model=logistic algorithm.name=anchored-gossip, anchored-gossip, momentum, 2.5, 0.001",
     "run.model=logistic steps.optimizer=adam, gossip, adam, 0.01, 0.1",
-    "run.model=logistic steps.size=0.1, gossip, sgd, 0.1, 0.001",
+    "run.model=logistic steps.size=0.1, gossip, momentum, 0.1, 0.001",
     "run.model=mlp:4, anchored-gossip, adam, 0.01, 0.1"
   })
   void shouldFitTheStepsOfALinearModelToTheRows(

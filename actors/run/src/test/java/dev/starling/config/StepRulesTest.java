@@ -57,8 +57,8 @@ class StepRulesTest {
     "data.source=my.csv data.split=dirichlet:0.1, sgd, 0.03, 0, 0",
     "data.source=my.csv data.placement=local, sgd, 0.03, 0, 0",
     "data.source=my.csv steps.optimizer=momentum, momentum, 0.003, 0.9, 0",
-    "data.source=my.csv steps.size=0.1, sgd, 0.1, 0, 0",
-    "data.source=my.csv steps.size=0.1 steps.momentum=0.5, momentum, 0.1, 0.5, 0",
+    "data.source=my.csv steps.size=0.1, adam, 0.1, 0.9, 0.1",
+    "data.source=my.csv steps.size=0.1 steps.momentum=0.5, adam, 0.1, 0.5, 0.1",
   })
   void shouldUseAdamForATableWithIidPartitions(
       String given, String optimizer, double size, double momentum, double weightDecay) {

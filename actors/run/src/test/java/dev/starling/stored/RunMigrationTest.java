@@ -45,6 +45,7 @@ class RunMigrationTest {
     RunDescription run = config.describe();
     assertThat(run.data().source().text()).isEqualTo("csv:a.csv?reading=1");
     assertThat(run.clock().lead()).isZero();
+    assertThat(config.text("steps.optimizer")).isEqualTo("sgd");
     assertThat(run.gossip().algorithmName()).isEqualTo("exchange");
     assertThat(RunConfig.open(RunDirectory.at(folder)).describe()).isEqualTo(run);
   }
@@ -65,6 +66,15 @@ class RunMigrationTest {
     write(other, text + "\n");
 
     assertThat(load(file).render()).isEqualTo(alone).contains("name = \"anchored-gossip\"");
+  }
+
+  @Test
+  void shouldTakeTheEmptyCheckpointDirectoryOfAFormerTemplateForTheDefault() throws IOException {
+    String none = FIRST_RELEASE + "checkpoint.dir = \"\"\n";
+
+    assertThat(load(write("old.conf", none + "run.behaviour = auto")).text("checkpoint.dir"))
+        .isEqualTo("auto");
+    assertThat(load(write("new.conf", none)).text("checkpoint.dir")).isEmpty();
   }
 
   @Test

@@ -359,13 +359,15 @@ public final class ClusterClient implements AutoCloseable {
    * Fetches the model of every present learner after its run has ended. Skips the learners of a
    * node that has gone since.
    *
+   * @param first the learner to begin with
    * @param models receives each learner's index and θ on the calling thread
    * @throws NodeException if a node has gone, and no other one has a model
    */
-  public void readModels(RunResult result, BiConsumer<Integer, float[]> models) {
+  public void readModels(RunResult result, int first, BiConsumer<Integer, float[]> models) {
     Map<Integer, NodeException> silent = new TreeMap<>();
     boolean hasModel = false;
-    for (int learner = 0; learner < result.nodeByLearner().length; learner++) {
+    for (int i = 0; i < result.nodeByLearner().length; i++) {
+      int learner = (first + i) % result.nodeByLearner().length;
       int home = result.nodeByLearner()[learner];
       if (home < 0 || silent.containsKey(home)) {
         continue;

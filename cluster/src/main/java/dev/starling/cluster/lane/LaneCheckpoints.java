@@ -30,6 +30,10 @@ final class LaneCheckpoints {
   private final LaneLog log;
   private final long intervalNs;
   private final long partStartNs;
+  private final long quietNs;
+  private final boolean isAutomatic;
+  private final PreparedRun.Listener listener;
+  private boolean hasGivenUp;
   private long nextNs = Long.MAX_VALUE;
   private int slot;
   private long images;
@@ -41,12 +45,15 @@ final class LaneCheckpoints {
     this.log = log;
     intervalNs = (long) (prepared.description().checkpoints().intervalSeconds() * NANOS);
     partStartNs = (long) (prepared.description().checkpoints().fromSeconds() * NANOS);
+    quietNs = (long) (prepared.description().checkpoints().quietSeconds() * NANOS);
+    isAutomatic = prepared.description().checkpoints().isAutomatic();
+    listener = prepared.listener();
   }
 
   /** Starts the schedule when the learners' clocks start. */
   void begin() {
     if (saver != null) {
-      nextNs = clock.nanoTime();
+      nextNs = clock.nanoTime() + quietNs;
       schedule();
     }
   }
@@ -79,10 +86,29 @@ final class LaneCheckpoints {
 
   /** Queues a checkpoint; returns false if the queue is full. */
   boolean trySave(LearnerSlot learnerSlot) {
+    try {
+      return hasGivenUp || save(learnerSlot);
+    } catch (RuntimeException | OutOfMemoryError fault) {
+      if (!isAutomatic) {
+        throw fault;
+      }
+      // A state that is too large to copy must not end a run that has asked for no checkpoints.
+      hasGivenUp = true;
+      log.add(LaneCounter.CHECKPOINTS_FAILED, 1);
+      listener.onUnsaved(fault.toString());
+      return true;
+    }
+  }
+
+  private boolean save(LearnerSlot learnerSlot) {
     long startNs = clock.nanoTime();
     long before = log.track().turnTo(Occupation.SAVE, learnerSlot.learnerId(), Span.NOBODY);
-    int bytes = saver.trySave(image -> fill(image, learnerSlot));
-    log.track().turnBack(before);
+    int bytes;
+    try {
+      bytes = saver.trySave(image -> fill(image, learnerSlot));
+    } finally {
+      log.track().turnBack(before);
+    }
     if (bytes == 0) {
       return false;
     }
@@ -97,7 +123,7 @@ final class LaneCheckpoints {
    * abandoned.
    */
   CompletionStage<Void> saveLast(LearnerSlot learnerSlot) {
-    if (saver == null) {
+    if (!isOn()) {
       return CompletableFuture.completedFuture(null);
     }
     log.add(LaneCounter.CHECKPOINTS, 1);
@@ -122,8 +148,9 @@ final class LaneCheckpoints {
     }
   }
 
+  /** Returns whether a learner that stops now is saved. */
   boolean isOn() {
-    return saver != null;
+    return saver != null && !hasGivenUp && (quietNs == 0 || run.partTimeNs() >= quietNs);
   }
 
   /**

@@ -16,12 +16,15 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
@@ -119,11 +122,7 @@ public final class CertificateAuthority {
                   new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment))
               .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
               // By key alone: with the serial number, a renewed authority would not match.
-              .addExtension(
-                  Extension.authorityKeyIdentifier,
-                  false,
-                  new JcaX509ExtensionUtils()
-                      .createAuthorityKeyIdentifier(certificate.getPublicKey()))
+              .addExtension(Extension.authorityKeyIdentifier, false, keyIdentifier())
               .build(CertificateRequest.signer(key))
               .getEncoded();
       PemFiles.write(file, LABEL, encoded);
@@ -135,6 +134,16 @@ public final class CertificateAuthority {
     } catch (GeneralSecurityException | OperatorCreationException | IOException unusable) {
       throw new NodeException("this Java cannot create a certificate: " + unusable, unusable);
     }
+  }
+
+  /** Copies the authority's own identifier, which need not be a SHA-1 hash (RFC 5280, 4.2.1.2). */
+  private AuthorityKeyIdentifier keyIdentifier() throws GeneralSecurityException {
+    SubjectKeyIdentifier own =
+        SubjectKeyIdentifier.fromExtensions(
+            new JcaX509CertificateHolder(certificate).getExtensions());
+    return own == null
+        ? new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate.getPublicKey())
+        : new AuthorityKeyIdentifier(own.getKeyIdentifier());
   }
 
   private static X509v3CertificateBuilder builder(

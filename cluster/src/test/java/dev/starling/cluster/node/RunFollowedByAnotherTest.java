@@ -140,7 +140,7 @@ class RunFollowedByAnotherTest {
 
   private static Map<Integer, float[]> modelsOf(RunResult result, ClusterClient client) {
     Map<Integer, float[]> models = new TreeMap<>();
-    client.readModels(result, models::put);
+    client.readModels(result, 0, models::put);
     return models;
   }
 

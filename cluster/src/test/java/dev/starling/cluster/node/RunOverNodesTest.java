@@ -63,7 +63,7 @@ class RunOverNodesTest {
       // The target is 1, and the standard error about 0.1.
       assertThat(result.progress().staleness().mean()).isBetween(0.6, 2.0);
       Map<Integer, float[]> models = new TreeMap<>();
-      client.readModels(result, models::put);
+      client.readModels(result, 0, models::put);
       assertThat(models).hasSize(LEARNERS);
       assertThat(models.values()).allMatch(theta -> theta.length == models.get(0).length);
       assertThat(client.status().nodes())
@@ -117,7 +117,7 @@ class RunOverNodesTest {
       client.stopNodes("");
       RunResult result = TestRun.resultOf(run.awaitEnd());
       Map<Integer, float[]> models = new TreeMap<>();
-      client.readModels(result, models::put);
+      client.readModels(result, 0, models::put);
 
       assertThat(result.end()).isEqualTo(RunEnd.STOPPED);
       assertThat(result.test()).hasSize(LEARNERS);
@@ -143,7 +143,7 @@ class RunOverNodesTest {
       second.whenEnded().toCompletableFuture().get(60, TimeUnit.SECONDS);
       Map<Integer, float[]> models = new TreeMap<>();
 
-      client.readModels(result, models::put);
+      client.readModels(result, 0, models::put);
 
       assertThat(models).hasSizeBetween(1, LEARNERS - 1);
       assertThat(client.readLinks(description, result).links()).isPositive();

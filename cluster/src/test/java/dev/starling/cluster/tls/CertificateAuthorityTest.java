@@ -87,6 +87,30 @@ class CertificateAuthorityTest {
     openssl.openssl("verify -CAfile ca.pem tls.pem");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"0123456789abcdef0123456789abcdef01234567", "none"})
+  void shouldChainToAnAuthorityWhateverItsKeyIdentifier(String identifier, @TempDir Path other)
+      throws Exception {
+    CertificatesForTests openssl = CertificatesForTests.in(other);
+    Files.copy(folder.resolve("ca/ca.key"), other.resolve("ca.key"));
+    openssl.openssl(
+        "req -x509 -key ca.key -days 730 -subj /CN=ca -out ca.pem -addext authorityKeyIdentifier=none"
+            + " -addext subjectKeyIdentifier="
+            + identifier);
+    TlsSettings files = TlsSettings.of(other);
+    Files.copy(north.key(), files.key());
+
+    CertificateAuthority.read(other)
+        .sign(
+            CertificateRequest.read(folder.resolve("north/tls.csr")),
+            files.certificate(),
+            SiteCertificates.now(),
+            YEAR);
+
+    assertThat(TlsIdentity.read(files).subject()).contains(NORTH);
+    openssl.openssl("verify -CAfile ca.pem tls.pem");
+  }
+
   @Test
   void shouldNeverReplaceAKey() throws Exception {
     String key = Files.readString(north.key());

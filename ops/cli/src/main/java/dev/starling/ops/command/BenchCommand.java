@@ -2,6 +2,8 @@ package dev.starling.ops.command;
 
 import dev.starling.ops.bench.BenchRun;
 import dev.starling.ops.process.ExitCode;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.rundir.RunLock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,13 +76,15 @@ public final class BenchCommand extends BaseCommand implements Callable<Integer>
       console.print(BenchRun.list());
       return ExitCode.OK.number();
     }
-    BenchRun.run(
-        names == null ? List.of() : names,
-        cases,
-        Optional.ofNullable(rounds),
-        Optional.ofNullable(seconds),
-        out,
-        console.result());
+    try (RunLock held = RunLock.claim(RunDirectory.at(out))) {
+      BenchRun.run(
+          names == null ? List.of() : names,
+          cases,
+          Optional.ofNullable(rounds),
+          Optional.ofNullable(seconds),
+          out,
+          console.result());
+    }
     console.people().println("results     " + out);
     return ExitCode.OK.number();
   }

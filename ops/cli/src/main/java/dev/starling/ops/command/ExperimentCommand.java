@@ -6,6 +6,8 @@ import dev.starling.ops.report.experiment.ExperimentRun;
 import dev.starling.ops.report.experiment.ResultsPage;
 import dev.starling.ops.results.KernelRecord;
 import dev.starling.ops.terminal.ShellWord;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.rundir.RunLock;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.ExperimentCatalogue;
 import dev.starling.sim.sweep.SweepRows;
@@ -219,9 +221,12 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
       throws InterruptedException {
     Path rows = directory.resolve(SweepRows.FILE);
     KernelRecord.selectForExperiment(rows).ifPresent(console::warn);
-    KernelRecord.recordForExperiment(rows);
     SweepProgress progress = new SweepProgress(console, SystemNanoClock.INSTANCE);
-    List<String> table = ExperimentRun.run(experiment, directory, jobs, command(typed), progress);
+    List<String> table;
+    try (RunLock held = RunLock.claim(RunDirectory.at(directory))) {
+      KernelRecord.recordForExperiment(rows);
+      table = ExperimentRun.run(experiment, directory, jobs, command(typed), progress);
+    }
     console.println("Claim under test: " + experiment.claim());
     console.result().println();
     table.forEach(console.result()::println);

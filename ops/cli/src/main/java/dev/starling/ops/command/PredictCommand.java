@@ -79,7 +79,7 @@ public final class PredictCommand extends BaseCommand implements Callable<Intege
       paramLabel = "FILE",
       description =
           "Writes to FILE instead of standard output; the file appears once all rows are"
-              + " predicted. Without --format, the extension .parquet selects Parquet, and .gz, .bz2, .xz or .zst compressed CSV.")
+              + " predicted, and replaces only earlier predictions. Without --format, the extension .parquet selects Parquet, and .gz, .bz2, .xz or .zst compressed CSV.")
   private Path out;
 
   @Option(

@@ -25,7 +25,6 @@ import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.policy.SitePolicy;
 import dev.starling.saved.IoErrors;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -197,6 +196,14 @@ public final class SchemaCommand extends BaseCommand implements Runnable {
   }
 
   private void requireValidOptions() {
+    if (out != null && Files.exists(out)) {
+      throw new IllegalArgumentException(
+          "--out " + out + " exists, and may hold edits: remove it or name another file");
+    }
+    if (out != null && !Files.isWritable(out.toAbsolutePath().getParent())) {
+      throw new IllegalArgumentException(
+          "--out " + out + " cannot be written: its directory is missing or read-only");
+    }
     boolean proposes =
         Stream.of(target, task, minRows, out).anyMatch(option -> option != null)
             || !without.isEmpty()
@@ -256,9 +263,6 @@ public final class SchemaCommand extends BaseCommand implements Runnable {
     }
     try {
       Files.writeString(out, json, StandardOpenOption.CREATE_NEW);
-    } catch (FileAlreadyExistsException error) {
-      throw new IllegalArgumentException(
-          "--out " + out + " exists, and may hold edits: remove it or name another file", error);
     } catch (IOException error) {
       throw new IllegalArgumentException(
           "--out " + out + " cannot be written: " + IoErrors.reason(error), error);

@@ -20,6 +20,7 @@ import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.LoadingLines;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.ops.terminal.ShellWord;
+import dev.starling.run.Checkpoints;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import java.nio.file.Files;
@@ -207,6 +208,10 @@ public final class TrainOptions {
   private TrainRequest newRun(
       Console console, RunCommand command, UnaryOperator<List<String>> completion) {
     Map<TrainKeyOption, String> given = TrainKeyOption.given(spec.commandLine().getParseResult());
+    if (!dryRun && !given.getOrDefault(TrainKeyOption.OUT, "").isBlank()) {
+      // Analyzing the data may take minutes, and the run claims its directory only afterwards.
+      RunDirectory.requireFresh(Path.of(given.get(TrainKeyOption.OUT)));
+    }
     RunConfig config;
     RunDescription run;
     try {
@@ -226,11 +231,12 @@ public final class TrainOptions {
     }
     console.warn(config.warnings(command));
     Path directory = config.outputDirectory().orElse(RunStore.DEFAULT.resolve(run.id()));
+    boolean isResumableHere =
+        (command == RunCommand.TRAIN || command == RunCommand.LOCAL) && StoppedRun.isResumable(run);
+    Checkpoints checkpoints =
+        isResumableHere ? run.checkpoints().onOneMachine() : run.checkpoints();
     return request(
-        config,
-        run.withCheckpoints(StoppedRun.inside(directory, run.checkpoints())),
-        directory,
-        null);
+        config, run.withCheckpoints(StoppedRun.inside(directory, checkpoints)), directory, null);
   }
 
   /**

@@ -36,7 +36,7 @@ final class PrometheusText {
   static byte[] of(RunReading reading) {
     PrometheusText text = new PrometheusText();
     text.gauge("starling_training", "1 while learners train.", reading.isTraining() ? 1 : 0);
-    reading.row().ifPresent(row -> text.add(row, reading.facts().learners()));
+    reading.row().ifPresent(row -> text.add(row, reading.updatesTotal()));
     reading
         .progress()
         .ifPresent(
@@ -67,9 +67,9 @@ final class PrometheusText {
     return out.toByteArray();
   }
 
-  private void add(MetricsRow row, int learners) {
+  private void add(MetricsRow row, double updatesTotal) {
     gauge("starling_run_seconds", "Run time so far.", row.seconds());
-    counter("starling_updates", "Total updates of all learners.", row.updatesMean() * learners);
+    counter("starling_updates", "Total updates of all learners.", updatesTotal);
     spread("starling_accuracy_ratio", "Validation accuracy, from 0 to 1.", row.accuracy());
     spread(
         "starling_loss",

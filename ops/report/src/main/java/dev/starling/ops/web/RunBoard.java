@@ -47,6 +47,9 @@ public final class RunBoard {
   private String results = "";
   private long changes;
 
+  /** The most updates seen, because the count of a lost learner may vanish from the reports. */
+  private double updatesTotal;
+
   private record Event(double seconds, String text) {}
 
   /**
@@ -105,6 +108,9 @@ public final class RunBoard {
 
   public synchronized void add(MetricsRow row) {
     curves.add(row);
+    double updates =
+        progress == null ? row.updatesMean() * facts.learners() : progress.updatesTotal();
+    updatesTotal = updates > updatesTotal ? updates : updatesTotal;
     changes++;
   }
 
@@ -148,6 +154,7 @@ public final class RunBoard {
     curves.clear();
     events.clear();
     progress = null;
+    updatesTotal = 0;
     last = null;
     changes++;
   }
@@ -176,6 +183,7 @@ public final class RunBoard {
         facts,
         isTraining,
         Optional.ofNullable(curves.newest()),
+        updatesTotal,
         Optional.ofNullable(progress),
         Optional.ofNullable(isClusterSilent ? null : cluster),
         Optional.ofNullable(certificateExpiry));

@@ -106,18 +106,10 @@ class ProblemDetectorTest {
   }
 
   @Test
-  void shouldAdviseARateTogetherWithTheOptionsThatKeepTheOptimizerAndTheBatchSize() {
+  void shouldAdviseTheRateAloneWhateverTheOptimizer() {
     assertThat(remedyForDivergence("steps.optimizer=adam", "steps.batch=128"))
-        .startsWith("lower --lr (with --optimizer adam --batch-size 128), and");
-    assertThat(remedyForDivergence("steps.optimizer=momentum"))
-        .startsWith("lower --lr (with --optimizer momentum --batch-size 32), and");
-    assertThat(remedyForDivergence("steps.optimizer=sgd")).startsWith("lower --lr, and");
-  }
-
-  @Test
-  void shouldAdviseARateThatKeepsTheSamplingAndTheRateLimitOfDpSgd() {
-    assertThat(remedyForDivergence("privacy.epsilon=1"))
-        .startsWith("lower --lr (change privacy.parameter-noise, now 0.2, by the same factor)");
+        .startsWith("lower --lr, and");
+    assertThat(remedyForDivergence("privacy.epsilon=1")).startsWith("lower --lr, and");
     assertThat(remedyForDivergence("privacy.epsilon=1", "steps.optimizer=adam"))
         .startsWith("lower --lr, and");
   }

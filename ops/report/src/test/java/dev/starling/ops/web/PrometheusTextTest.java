@@ -41,6 +41,21 @@ class PrometheusTextTest {
   }
 
   @Test
+  void shouldNeverLowerTheUpdatesOfARun() {
+    RunBoard board = new RunBoard(new RunFacts("a-run", 20, List.of(), 0, false, 0, null));
+    // Of the 20 learners, 16 are present, and have made 16 × 1,000 + 8 updates.
+    board.add(LiveLineTest.progress(12, 1000, 0));
+    board.add(MetricsRow.at(12, 1000.5));
+    board.add(LiveLineTest.progress(13, 700, 0));
+    board.add(MetricsRow.at(13, 700.5));
+    assertThat(linesOf(board)).contains("starling_updates_total 16008.0");
+
+    board.clear();
+    board.add(MetricsRow.at(1, 2));
+    assertThat(linesOf(board)).contains("starling_updates_total 40.0");
+  }
+
+  @Test
   void shouldTellNodesOfOneNameApartAndKeepThoseThatAreLost() {
     RunBoard board = new RunBoard(new RunFacts("a-run", 4, List.of(), 0, false, 0, null));
     List<NodeStatus> nodes =

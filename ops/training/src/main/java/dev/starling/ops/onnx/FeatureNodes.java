@@ -165,16 +165,32 @@ final class FeatureNodes {
         graph.node(input + " one-hot", "Equal", List.of(index, all)), DataType.DOUBLE_VALUE);
   }
 
-  /** Computes each cosine as a shifted sine, because older runtimes have no Cos for doubles. */
   private String fourierTerms(String seconds, TimeFeatures time) {
     double[] frequencies = new double[time.size() - 1];
-    double[] phases = new double[frequencies.length];
+    boolean[] isSine = new boolean[frequencies.length];
     for (int i = 0; i < frequencies.length; i++) {
       frequencies[i] = 2 * Math.PI / time.periodsSeconds().get(i / 2);
-      phases[i] = i % 2 * Math.PI / 2;
+      isSine[i] = i % 2 == 0;
     }
-    String angles = apply("Add", apply("Mul", seconds, row(frequencies)), row(phases));
-    return apply("Where", isNaN(seconds), row(0), apply("Sin", angles));
+    String angles = apply("Mul", seconds, row(frequencies));
+    String sines = apply("Sin", angles);
+    String terms =
+        apply(
+            "Where", graph.constant("is sine", Tensors.row(isSine)), sines, cosines(angles, sines));
+    return apply("Where", isNaN(seconds), row(0), terms);
+  }
+
+  /**
+   * Older runtimes have no Cos for doubles. A model may have knots within 1e-11 of a zero of the
+   * cosine, so the angle must not be rounded again, as in sin(x + π/2). Doubling and halving are
+   * exact: cos x is sin 2x / (2 sin x) near its zeros, and 1 − 2 sin²(x/2) near those of the sine.
+   */
+  private String cosines(String angles, String sines) {
+    String quotient =
+        apply("Div", apply("Sin", apply("Add", angles, angles)), apply("Add", sines, sines));
+    String half = apply("Sin", apply("Mul", angles, row(0.5)));
+    String difference = apply("Sub", row(1), apply("Mul", half, apply("Add", half, half)));
+    return apply("Where", apply("Less", apply("Abs", sines), row(0.5)), difference, quotient);
   }
 
   /** Applies each {@link AsinhTransform}, by its formula because Asinh takes only float32. */

@@ -1,20 +1,31 @@
 package dev.starling.ops.predict;
 
+import dev.starling.data.DataException;
+import dev.starling.data.parquet.ParquetFile;
+import dev.starling.data.text.TextFile;
 import dev.starling.ops.process.Interruption;
 import dev.starling.platform.Platform;
+import dev.starling.rundir.RunLock;
 import dev.starling.saved.IoErrors;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import org.agrona.IoUtil;
 
 /**
- * Writes a file through a temporary file and a rename, so that readers never see partial output and
- * the output may replace the input. A target that is not a regular file, such as a pipe, is written
- * directly. Stateless.
+ * Writes predictions through a temporary file and a rename, so that readers never see partial
+ * output. A target that is not a regular file, such as a pipe, is written directly. Stateless.
  */
 public final class OutputFile {
+  /** The columns that follow those of the input, in a header or in the first JSON object. */
+  private static final Pattern ADDED_COLUMNS =
+      Pattern.compile("[,;]\"?prediction_*(\":|$|[,;]\"?probability )");
+
   private OutputFile() {}
 
   /** Produces the bytes of the file. */
@@ -23,15 +34,23 @@ public final class OutputFile {
   }
 
   /**
-   * Writes the file, replacing any existing one.
+   * Writes the file. One that exists keeps its permissions.
    *
+   * @throws IllegalArgumentException if it holds anything but predictions, or is being written
    * @throws IOException with the file's name, if it cannot be written
    */
   public static void write(Path file, Interruption interruption, Content content)
       throws IOException {
     try {
       if (Files.exists(file) && !Files.isRegularFile(file)) {
-        fill(file, content);
+        try (OutputStream out = Files.newOutputStream(file)) {
+          content.writeTo(out);
+        }
+      } else if (Files.exists(file) && Files.size(file) > 0 && !holdsPredictions(file)) {
+        throw new IllegalArgumentException(
+            "--out "
+                + file
+                + " exists, and does not hold predictions: remove it or name another file");
       } else {
         replace(
             Files.exists(file) ? file.toRealPath() : file.toAbsolutePath(), interruption, content);
@@ -44,19 +63,40 @@ public final class OutputFile {
   private static void replace(Path file, Interruption interruption, Content content)
       throws IOException {
     Path unfinished = file.resolveSibling("." + file.getFileName() + ".tmp");
-    // A signal halts the JVM, which runs neither the finally block nor shutdown hooks.
-    interruption.endAfter(() -> IoUtil.delete(unfinished.toFile(), true));
-    try {
-      fill(unfinished, content);
-      Platform.current().replace(unfinished, file);
-    } finally {
-      Files.deleteIfExists(unfinished);
+    try (RunLock held =
+        RunLock.claim(file, file.resolveSibling("." + file.getFileName() + ".lock"))) {
+      // A signal halts the JVM, which runs neither the finally block nor shutdown hooks.
+      interruption.endAfter(
+          () -> {
+            IoUtil.delete(unfinished.toFile(), true);
+            held.close();
+          });
+      try {
+        try (OutputStream out = Files.newOutputStream(unfinished)) {
+          if (Files.exists(file)
+              && Files.getFileAttributeView(file, PosixFileAttributeView.class) != null) {
+            Files.setPosixFilePermissions(unfinished, Files.getPosixFilePermissions(file));
+          }
+          content.writeTo(out);
+        }
+        Platform.current().replace(unfinished, file);
+      } finally {
+        Files.deleteIfExists(unfinished);
+      }
     }
   }
 
-  private static void fill(Path file, Content content) throws IOException {
-    try (OutputStream out = Files.newOutputStream(file)) {
-      content.writeTo(out);
+  /** Returns whether the file's last columns are those that {@code predict} adds, in any format. */
+  private static boolean holdsPredictions(Path file) throws IOException {
+    try {
+      if (ParquetFile.isParquet(file)) {
+        return ADDED_COLUMNS.matcher(String.join(",", ParquetFile.of(file).names())).find();
+      }
+      try (BufferedReader text = TextFile.of(file, "ISO-8859-1").open()) {
+        return ADDED_COLUMNS.matcher(Objects.toString(text.readLine())).find();
+      }
+    } catch (DataException noTable) {
+      return false;
     }
   }
 }

@@ -1,6 +1,5 @@
 package dev.starling.ops.results;
 
-import dev.starling.config.RunConfig;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.NumberedColumns;
@@ -21,17 +20,14 @@ import java.util.Optional;
  * Collects the {@code notes} of a summary: limits of a model that are no failure. Used by one
  * thread.
  *
- * <p>A note says, for example, that most ReLU units of a hidden layer are dead, that {@code --lr}
- * has selected SGD, that a continued model cannot use new columns or categories, or that a table of
- * 10,000 rows or more suits the model {@code tabular}.
+ * <p>A note says, for example, that most ReLU units of a hidden layer are dead, that a continued
+ * model cannot use new columns or categories, or that a table of 10,000 rows or more suits the
+ * model {@code tabular}.
  */
 final class ModelNotes {
   private static final long LARGE_TABLE_ROWS = 10_000;
 
   private final RunDescription run;
-
-  /** Whether the run is one whose default optimizer is momentum rather than Adam. */
-  private final boolean isNewSparseLinear;
 
   private final List<String> ofScores;
   private final List<String> ofData;
@@ -41,10 +37,6 @@ final class ModelNotes {
   ModelNotes(RunAssembly assembly) {
     run = assembly.description();
     ofScores = new ArrayList<>(assembly.screening().warnings());
-    isNewSparseLinear =
-        run.from().isEmpty()
-            && assembly.data().train().isSparse()
-            && ModelTraits.of(run.model()) == ModelTraits.LINEAR;
     if (!isTable(assembly.data())) {
       ofData = List.of();
     } else if (assembly.start().isPresent()) {
@@ -109,24 +101,10 @@ final class ModelNotes {
   }
 
   /** Returns all notes; null if there are none. */
-  List<String> all(RunConfig config) {
+  List<String> all() {
     List<String> notes = new ArrayList<>(ofScores);
     ofUnits.ifPresent(notes::add);
-    // SGD is the default of DP-SGD anyway, although a stored run's notice may name Adam.
-    if (!run.privacy().isEnabled() && isSgdByLearningRate(config)) {
-      notes.add(
-          "--lr selected plain SGD in place of the default optimizer; add --optimizer %s to keep that optimizer. Adam's larger batches on a large table also need --batch-size"
-              .formatted(isNewSparseLinear ? "momentum" : "adam"));
-    }
     notes.addAll(ofData);
     return notes.isEmpty() ? null : notes;
-  }
-
-  /** Only a stated learning rate or a stated momentum selects the optimizer. */
-  private static boolean isSgdByLearningRate(RunConfig config) {
-    return config.announced().stream()
-            .anyMatch(
-                each -> each.key().equals(Keys.OPTIMIZER.name()) && each.value().equals("sgd"))
-        && config.derived().stream().anyMatch(each -> each.key().equals(Keys.MOMENTUM.name()));
   }
 }

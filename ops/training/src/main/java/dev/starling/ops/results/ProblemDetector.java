@@ -7,8 +7,6 @@ import static dev.starling.summary.NumberFormats.precise;
 import static dev.starling.summary.NumberFormats.share;
 
 import dev.starling.data.text.TextCell;
-import dev.starling.keys.Keys;
-import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.model.ModelTraits;
 import dev.starling.ops.text.QualityText;
@@ -29,7 +27,6 @@ import dev.starling.summary.WeightedScore;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -331,7 +328,7 @@ public final class ProblemDetector {
     Optional<String> lostModel = lateRestartWithoutModel();
     long updates = summary.run().updatesPerLearner();
     String tooFew = count(updates) + " updates per learner were too few";
-    String lower = "lower " + rateOption();
+    String lower = "lower --lr";
     // Learners that all lie near the trivial score fall on either side of it by chance.
     boolean doModelsDiffer = isOnlyWorst && hasMedianLearnt();
     boolean isLearnable = doModelsDiffer || isPooledBetter();
@@ -359,7 +356,7 @@ public final class ProblemDetector {
         .when(
             hasLossRisen() && hasNotMoved(),
             rate() + " is too low: the validation loss has not changed",
-            "a higher " + rateOption())
+            "a higher --lr")
         .when(
             !isStillLearning() && isGuessedByAll() && !isPrivate,
             "%s, since the centralised and local-only baselines fail too; or %s is far too high"
@@ -399,10 +396,10 @@ public final class ProblemDetector {
             isLearnable,
             "%s can learn these data, so the run was too short or %s is unsuitable"
                 .formatted(run.model(), rate()),
-            longerRun() + ", or another " + rateOption())
+            longerRun() + ", or another --lr")
         .otherwise(
             cannotPredict() + ", or " + rate() + " is unsuitable",
-            "another " + rateOption() + " or --model" + CHECK_TARGET);
+            "another --lr or --model" + CHECK_TARGET);
   }
 
   private boolean isMixingToBlame() {
@@ -620,26 +617,7 @@ public final class ProblemDetector {
     boolean isScaled =
         isTabular()
             || (run.data().here().isTable() && !run.data().source().option("scale").equals("none"));
-    return "lower " + rateOption() + (isScaled ? "" : ", and scale the features to about [-1, 1]");
-  }
-
-  /**
-   * Names the options that change only the learning rate. {@code --lr} alone can also select SGD
-   * and batches of 32, and removes DP-SGD's limit on the rate.
-   */
-  private String rateOption() {
-    if (run.privacy().isEnabled()) {
-      // A stated batch size would replace the sampling rate.
-      return run.privacy().parameterNoise() == 0
-          ? "--lr"
-          : "--lr (change %s, now %s, by the same factor)"
-              .formatted(Keys.DP_PARAMETER_NOISE.name(), run.privacy().parameterNoise());
-    }
-    OptimizerSettings.Rule optimizer = run.steps().optimizer().rule();
-    return optimizer == OptimizerSettings.Rule.SGD || isTabular()
-        ? "--lr"
-        : "--lr (with --optimizer %s --batch-size %s)"
-            .formatted(optimizer.name().toLowerCase(Locale.ROOT), run.steps().batch());
+    return "lower --lr" + (isScaled ? "" : ", and scale the features to about [-1, 1]");
   }
 
   private boolean isTabular() {

@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Writes the result files of a run and prints its summary. Numbers are written as soon as they are
- * known, and plots last. Used by one thread.
+ * Writes the result files of a run and prints its summary. Numbers are written after the models,
+ * and plots last. Used by one thread.
  */
 public final class ResultFiles {
 
@@ -55,9 +55,8 @@ public final class ResultFiles {
     detail = StalenessDetail.of(outcome.measured());
   }
 
-  /** Writes the results that are known once the clocks have stopped. */
+  /** Writes the results that need no baselines. The last is the summary, which marks the end. */
   public void writeNumbers() {
-    directory.write(directory.config(), request.config().render());
     directory.write(directory.split(), split.text() + "\n");
     directory.write(directory.versions(), versions());
     List<String> clients = split.table() == null ? List.of() : split.table().clients();
@@ -145,7 +144,7 @@ public final class ResultFiles {
   }
 
   /**
-   * Deletes the directory of a run that failed before it had results.
+   * Deletes the files of a run that failed before it had results.
    *
    * @param reason the failure; an error while deleting is added to it as suppressed
    */
@@ -158,8 +157,6 @@ public final class ResultFiles {
       Files.deleteIfExists(directory.splitRows());
       Files.deleteIfExists(directory.modelDescription());
       Files.deleteIfExists(directory.config());
-      Files.deleteIfExists(directory.lock());
-      Files.deleteIfExists(directory.root());
     } catch (IOException fault) {
       reason.addSuppressed(fault);
     }

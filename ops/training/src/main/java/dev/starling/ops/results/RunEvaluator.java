@@ -278,7 +278,7 @@ public final class RunEvaluator {
             .weighted(weighted)
             .weightedMetrics(weightedMetrics)
             .start(start)
-            .notes(notes.all(config))
+            .notes(notes.all())
             .updates(measured.updates().withEpochs(assembly.epochsPerUpdate()))
             .privacy(PrivacySummary.of(assembly, outcome.measured().host().isRealTime()))
             .sites(clients.summaries(baselines))

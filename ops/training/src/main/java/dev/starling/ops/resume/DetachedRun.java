@@ -60,9 +60,9 @@ public final class DetachedRun {
 
   /**
    * Returns whether the results of {@code part} are complete. A summary alone does not show that:
-   * it may belong to an earlier part, and it is written before the models. The note's mark comes
-   * after them, and so does the report of a release that wrote no mark. An interrupted run with a
-   * model counts as complete, because it resumes as a new part.
+   * it may belong to an earlier part, and earlier releases wrote it before the models. The note's
+   * mark comes after them, and so does the report of a release that wrote no mark. An interrupted
+   * run with a model counts as complete, because it resumes as a new part.
    */
   private static boolean hasResults(RunDirectory directory, int part) {
     if (!directory.hasSummary()) {

@@ -9,12 +9,15 @@ import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.stored.FormerEncoding;
 import dev.starling.summary.ResumeSummary;
+import dev.starling.summary.RunEnd;
+import java.io.File;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.agrona.IoUtil;
 
 /**
  * Loads what is needed to resume a stopped run: its configuration, each learner's latest
@@ -38,12 +41,16 @@ public final class StoppedRun {
     requireUnfinished(directory);
     RunConfig config = RunConfig.open(directory, storage.data());
     RunDescription first = FormerEncoding.restore(directory, note.describe(config, directory));
-    requireCheckpoints(directory, first);
+    Checkpoints local = inside(directory, first.checkpoints().onOneMachine());
+    boolean wasSavedHere =
+        storage.equals(RunStorage.LOCAL)
+            && Files.isDirectory(Path.of(local.directory(), first.id()));
+    Checkpoints checkpoints = wasSavedHere ? local : inside(directory, first.checkpoints());
+    requireCheckpoints(directory, checkpoints);
     if (!first.churn().events().isEmpty()) {
       throw new IllegalArgumentException(
           folder + " cannot be resumed: it uses churn.events or churn.trace");
     }
-    Checkpoints checkpoints = inside(directory, first.checkpoints());
     List<CheckpointSurvey> byNode = storage.checkpoints().apply(first.withCheckpoints(checkpoints));
     if (first.privacy().isEnabled() && byNode.stream().distinct().count() > 1) {
       throw new IllegalArgumentException(
@@ -85,6 +92,29 @@ public final class StoppedRun {
         rows.stream().filter(row -> row.seconds() < seconds).toList(),
         Optional.of(resumed),
         lines(first, resumed, damaged, config));
+  }
+
+  /** Returns whether checkpoints would let a run go on. */
+  public static boolean isResumable(RunDescription run) {
+    return run.churn().events().isEmpty() && run.data().here().pipes().isEmpty();
+  }
+
+  /**
+   * Removes the automatic checkpoints of a run that has finished and saved its model, and the
+   * resume note if there are none. Privacy ledgers lie beside the run's folder, and stay.
+   */
+  public static void removeAutomaticCheckpoints(
+      RunDirectory directory, RunDescription run, RunEnd end) {
+    if (!run.checkpoints().isAutomatic() || !run.checkpoints().isOn()) {
+      return;
+    }
+    File saved = Path.of(run.checkpoints().directory(), run.id()).toFile();
+    if (!saved.exists() || (end != RunEnd.STOPPED && Files.isRegularFile(directory.model()))) {
+      IoUtil.delete(directory.resume().toFile(), true);
+      IoUtil.delete(saved, true);
+      // Fails unless the directory is empty.
+      boolean unused = saved.getParentFile().delete();
+    }
   }
 
   /** Resolves the checkpoint directory against the run directory. */
@@ -133,18 +163,14 @@ public final class StoppedRun {
     }
   }
 
-  /**
-   * Rejects a run without checkpoints. Only a run submitted to a cluster has a resume note without
-   * them.
-   */
-  private static void requireCheckpoints(RunDirectory directory, RunDescription run) {
-    if (!run.checkpoints().isOn()) {
+  private static void requireCheckpoints(RunDirectory directory, Checkpoints checkpoints) {
+    if (!checkpoints.isOn()) {
       throw new IllegalArgumentException(
           directory.root()
               + " cannot be resumed: its run saved no checkpoints (checkpoint.dir)"
               + (directory.hasSummary()
                   ? ""
-                  : "; it was submitted to a cluster: reattach with --cluster HOST"));
+                  : "; on one machine they begin after a minute. If it was submitted to a cluster: reattach with --cluster HOST"));
     }
   }
 }

@@ -10,8 +10,10 @@ import static dev.starling.summary.NumberFormats.share;
 
 import dev.starling.data.text.TextCell;
 import dev.starling.ops.text.FactTable;
+import dev.starling.rundir.RunDirectory;
 import dev.starling.summary.RunIdentity;
 import dev.starling.summary.RunSummary;
+import java.nio.file.Files;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
@@ -80,6 +82,9 @@ public final class RunsTable {
   }
 
   private static String result(StoredRun run) {
+    if (run.summary().isPresent() && Files.notExists(RunDirectory.at(run.directory()).model())) {
+      return "no model";
+    }
     if (run.isFinished()) {
       return either(RunsTable::score, SitesTable::result).apply(run);
     }

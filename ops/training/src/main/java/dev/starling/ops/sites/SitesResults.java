@@ -128,11 +128,12 @@ final class SitesResults {
         chosen.map(this::provenance).orElse(SiteReportJson.Provenance.NONE);
     String json =
         SiteReportJson.ofRun(runId, mixed, provenance, entries, observer, output.warnings());
+    // The model comes first, because sites.json marks the run as finished.
+    chosen.ifPresent(outcome -> writeModel(outcome, directory));
     directory.write(directory.root().resolve("sites.json"), json);
     if (output.isJson()) {
       output.console().print(json);
     }
-    chosen.ifPresent(outcome -> writeModel(outcome, directory));
     Optional<Answer.Outcome> described = chosen.or(() -> outcomes.values().stream().findFirst());
     described.ifPresent(outcome -> writeSummary(outcome, entries, directory));
     provenance

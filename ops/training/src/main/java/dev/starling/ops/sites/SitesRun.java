@@ -7,13 +7,13 @@ import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.results.ReportWriter;
-import dev.starling.ops.results.ResultFiles;
 import dev.starling.ops.runs.RunId;
 import dev.starling.ops.runs.RunStore;
 import dev.starling.ops.training.DryRun;
 import dev.starling.policy.RunCheck;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
+import dev.starling.rundir.RunLock;
 import dev.starling.site.Answer;
 import dev.starling.site.Question;
 import java.nio.file.Path;
@@ -37,10 +37,10 @@ public record SitesRun(KnownSites known, SitesOutput output) {
   public ExitCode train(SitesRequest asked, boolean isSealed, Interruption interruption) {
     String runId = RunId.next(asked.config().seed());
     RunDirectory directory =
-        RunDirectory.create(
+        RunDirectory.at(
             asked.config().own().outputDirectory().orElse(RunStore.DEFAULT.resolve(runId)));
-    SitesResults results;
-    try {
+    try (RunLock held = RunLock.claimEmpty(directory)) {
+      interruption.endAfter(held::close);
       SiteGroup sites = new SiteGroup(known, asked.selection(), true, CANNOT_START, output);
       SitesAgreement agreed = new SitesAgreement(asked, sites, runId, isSealed);
       warnOfIdleKeys(agreed, asked);
@@ -57,13 +57,11 @@ public record SitesRun(KnownSites known, SitesOutput output) {
               founders.keySet(),
               asked.selection().waitSeconds(),
               output);
-      results = knownResults(runId, founders, follower.follow(interruption::isRequested));
-    } catch (RuntimeException fault) {
-      ResultFiles.discard(directory, fault);
-      throw fault;
+      knownResults(runId, founders, follower.follow(interruption::isRequested))
+          .write(
+              directory,
+              asked.config().own().isReportDrawn() ? ReportWriter::find : Optional::empty);
     }
-    results.write(
-        directory, asked.config().own().isReportDrawn() ? ReportWriter::find : Optional::empty);
     return interruption.isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;
   }
 
@@ -84,20 +82,12 @@ public record SitesRun(KnownSites known, SitesOutput output) {
    */
   public ExitCode fetch(String runId, Optional<Path> out) {
     RunCheck.requireRunId(runId);
-    RunDirectory directory = RunDirectory.create(out.orElse(RunStore.DEFAULT.resolve(runId)));
-    SitesResults results;
-    try {
-      results =
-          knownResults(
-              runId,
-              Map.of(),
-              new SitesFollower(known, known.all(), runId, Set.of(), 0, output)
-                  .follow(() -> false));
-    } catch (RuntimeException fault) {
-      ResultFiles.discard(directory, fault);
-      throw fault;
+    RunDirectory directory = RunDirectory.at(out.orElse(RunStore.DEFAULT.resolve(runId)));
+    try (RunLock held = RunLock.claimEmpty(directory)) {
+      SitesFollower follower = new SitesFollower(known, known.all(), runId, Set.of(), 0, output);
+      knownResults(runId, Map.of(), follower.follow(() -> false))
+          .write(directory, ReportWriter::find);
     }
-    results.write(directory, ReportWriter::find);
     return ExitCode.OK;
   }
 

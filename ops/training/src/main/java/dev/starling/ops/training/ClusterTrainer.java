@@ -154,7 +154,19 @@ public record ClusterTrainer(
 
     @Override
     public void readModels(RunResult result, LearnerModels models) {
-      node.readLearners(models::keep);
+      int first = models.expect(result.validation());
+      node.readLearners(
+          learner -> {
+            if (learner.id() == first) {
+              models.keep(learner);
+            }
+          });
+      node.readLearners(
+          learner -> {
+            if (learner.id() != first) {
+              models.keep(learner);
+            }
+          });
     }
   }
 }

@@ -24,12 +24,32 @@ final class LearnerModels {
   private final BitSet kept = new BitSet();
   private RuntimeException fault;
 
+  /** The learner whose model {@link #expect} has chosen; -1 if none. */
+  private int first = -1;
+
   /**
    * @param stages the number of learners that together hold one pipeline-parallel model
    */
   LearnerModels(RunDirectory directory, int stages) {
     this.directory = directory;
     this.stages = stages;
+  }
+
+  /**
+   * Chooses the representative model in advance, so that a crash or a full disk spares it. Stages
+   * must be joined first, and have no such choice.
+   *
+   * @return the learner to deliver first
+   */
+  int expect(List<LearnerScore> validation) {
+    first = stages == 1 ? representative(validation).orElse(-1) : -1;
+    return Math.max(0, first);
+  }
+
+  private static Optional<Integer> representative(List<LearnerScore> validation) {
+    return LearnerScore.bestValidated(validation)
+        .map(LearnerScore::learner)
+        .or(() -> median(validation));
   }
 
   /**
@@ -48,6 +68,9 @@ final class LearnerModels {
 
   /** Writes one learner's model, and throws immediately on failure. */
   void keep(int learner, float[] theta) {
+    if (learner == first) {
+      directory.writeModel(directory.model(), theta);
+    }
     directory.writeLearner(learner, theta);
     kept.set(learner);
   }
@@ -95,12 +118,12 @@ final class LearnerModels {
     BitSet whole = stages == 1 ? kept : joined();
     List<LearnerScore> validation =
         scores.stream().filter(score -> whole.get(score.learner())).toList();
-    Optional<Integer> saved =
-        LearnerScore.bestValidated(validation)
-            .map(LearnerScore::learner)
-            .or(() -> median(validation));
-    saved.ifPresent(
-        learner -> directory.writeModel(directory.model(), NpyFile.read(directory.model(learner))));
+    Optional<Integer> saved = representative(validation);
+    saved
+        .filter(learner -> learner != first)
+        .ifPresent(
+            learner ->
+                directory.writeModel(directory.model(), NpyFile.read(directory.model(learner))));
     List<Integer> healthy =
         validation.stream()
             .filter(score -> !score.quarantined())
@@ -115,10 +138,10 @@ final class LearnerModels {
   /** Joins the stages of each replica into a whole model; an incomplete replica stays in parts. */
   private BitSet joined() {
     BitSet whole = new BitSet();
-    for (int first = 0; first < kept.length(); first += stages) {
-      if (isWhole(first)) {
-        directory.joinStages(first, stages);
-        whole.set(first);
+    for (int stage = 0; stage < kept.length(); stage += stages) {
+      if (isWhole(stage)) {
+        directory.joinStages(stage, stages);
+        whole.set(stage);
       }
     }
     return whole;

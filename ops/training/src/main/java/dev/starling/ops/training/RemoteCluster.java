@@ -34,7 +34,7 @@ record RemoteCluster(ClusterClient client) implements ClusterAccess {
 
   @Override
   public void readModels(RunResult result, LearnerModels models) {
-    client.readModels(result, models::keep);
+    client.readModels(result, models.expect(result.validation()), models::keep);
   }
 
   @Override

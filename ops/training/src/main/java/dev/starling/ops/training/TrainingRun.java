@@ -21,6 +21,7 @@ import dev.starling.ops.results.Split;
 import dev.starling.ops.results.TrainedData;
 import dev.starling.ops.resume.EarlierRun;
 import dev.starling.ops.resume.ResumeNote;
+import dev.starling.ops.resume.StoppedRun;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.LoadingLines;
 import dev.starling.ops.terminal.ShellWord;
@@ -55,6 +56,7 @@ public final class TrainingRun {
 
   private final TrainRequest request;
   private final RunDescription run;
+  private final RunDirectory directory;
   private final Trainer trainer;
   private final Supplier<RunDisplay> display;
   private final Console console;
@@ -84,6 +86,7 @@ public final class TrainingRun {
     this.request = request;
     this.trainer = trainer;
     this.run = request.run();
+    this.directory = RunDirectory.at(request.directory());
     this.console = console;
     this.text = request.json() ? console.people() : console.result();
     this.interruption = interruption;
@@ -101,11 +104,24 @@ public final class TrainingRun {
    * @throws InterruptedException if this thread is interrupted, which callers should not do
    */
   public ExitCode execute() throws InterruptedException {
-    try {
+    try (RunLock held = request.dryRun() ? null : claim()) {
       return openAndExecute();
     } finally {
       run.data().here().pipes().forEach(Pipes::release);
     }
+  }
+
+  private RunLock claim() {
+    if (request.isResumed()) {
+      return trainer.outlivesClient() ? RunLock.share(directory) : RunLock.claim(directory);
+    }
+    RunLock lock = RunLock.claimEmpty(directory);
+    interruption.endAfter(
+        () -> {
+          ResultFiles.discard(directory, new RunFailedException("", null));
+          lock.close();
+        });
+    return lock;
   }
 
   private boolean hostsAllLearners() {
@@ -162,16 +178,11 @@ public final class TrainingRun {
   }
 
   private ExitCode execute(RunAssembly assembly, RunDisplay page) throws InterruptedException {
-    RunDirectory directory = openDirectory();
-    try (RunLock held = RunLock.take(directory)) {
-      return execute(assembly, page, directory);
+    if (request.isResumed()) {
+      request.begun().lines().forEach(line -> console.people().println("starling: " + line));
+      rows.addAll(request.begun().rows());
     }
-  }
-
-  private ExitCode execute(RunAssembly assembly, RunDisplay page, RunDirectory directory)
-      throws InterruptedException {
     model = ModelFiles.of(directory, assembly);
-    interruption.endAfter(() -> discard(directory, new RunFailedException("", null)));
     interruption.noticeWith(
         () ->
             console
@@ -183,14 +194,14 @@ public final class TrainingRun {
     Split split = tellSplit(assembly);
     page.showPartitions(split.table());
     try {
-      train(assembly, directory, split, page);
+      train(assembly, split, page);
     } catch (RuntimeException fault) {
       if (results != null) {
-        text.println(where(directory));
+        text.println(where());
       } else if (fault instanceof LostContactException lost && trainer.outlivesClient()) {
-        tellHowToFollow(directory, lost);
-      } else if (rows.isEmpty()) {
-        discard(directory, fault);
+        tellHowToFollow(lost);
+      } else if (rows.isEmpty() && !request.isResumed()) {
+        ResultFiles.discard(directory, fault);
       }
       if (interruption.isRequested() && fault instanceof RunFailedException) {
         console.people().println("starling: " + fault.getMessage());
@@ -200,6 +211,8 @@ public final class TrainingRun {
     }
     warnOfWhatCameTooLate();
     evaluator.settleSavedModel(directory, outcome, request.config());
+    results.writeNumbers();
+    StoppedRun.removeAutomaticCheckpoints(directory, run, outcome.measured().end());
     model.writeForOthers(console.people());
     page.offer(directory);
     boolean isStopped = interruption.isRequested();
@@ -217,8 +230,8 @@ public final class TrainingRun {
     }
     ResumeNote.markComplete(directory);
     tellTotalTime();
-    tellHowToContinue(directory);
-    text.println(where(directory));
+    tellHowToContinue();
+    text.println(where());
     page.offer(directory);
     page.enter(isStopped ? "stopped" : "finished");
     // Skipping the baselines on the live page does not count as an interruption.
@@ -241,46 +254,29 @@ public final class TrainingRun {
     page.awaitLastViewer(enough);
   }
 
-  private RunDirectory openDirectory() {
-    if (request.isResumed()) {
-      request.begun().lines().forEach(line -> console.people().println("starling: " + line));
-      rows.addAll(request.begun().rows());
-      return request.begun().directory();
-    }
-    return RunDirectory.create(request.directory());
-  }
-
-  /** Discards the directory of a failed run, unless it was resumed and holds earlier results. */
-  private void discard(RunDirectory directory, Throwable reason) {
-    if (!request.isResumed()) {
-      ResultFiles.discard(directory, reason);
-    }
-  }
-
   /** Saves what a later resume or reattach needs, in case this process dies. */
-  private void prepareToGoOn(RunAssembly assembly, RunDirectory directory) {
+  private void prepareToGoOn(RunAssembly assembly) {
     if (!Files.exists(directory.splitDescription())) {
       model.writeJson();
     }
     if (!request.isResumed()) {
       StoredSplit.write(directory, assembly);
     }
+    directory.write(directory.config(), request.config().render());
     if (run.checkpoints().isOn() || trainer.outlivesClient()) {
-      directory.write(directory.config(), request.config().render());
       ResumeNote.of(assembly.description(), request.resumed()).write(directory);
     }
   }
 
-  private void tellHowToFollow(RunDirectory directory, LostContactException lost) {
+  private void tellHowToFollow(LostContactException lost) {
     if (!lost.isFollowed()) {
       console
           .people()
-          .println(
-              "starling: if the run is still active, reattach with " + resumeCommand(directory));
+          .println("starling: if the run is still active, reattach with " + resumeCommand());
     }
   }
 
-  private String resumeCommand(RunDirectory directory) {
+  private String resumeCommand() {
     return "starling train --resume "
         + ShellWord.of(directory.root().toString())
         + (trainer.outlivesClient() ? " " + clusterOptions : "");
@@ -304,18 +300,17 @@ public final class TrainingRun {
     }
   }
 
-  private void tellHowToContinue(RunDirectory directory) {
+  private void tellHowToContinue() {
     if (outcome.measured().end() == RunEnd.STOPPED
         && !(trainer instanceof VirtualTrainer)
-        && run.churn().events().isEmpty()
-        && run.data().here().pipes().isEmpty()) {
+        && StoppedRun.isResumable(run)) {
       text.println(
           "continue    "
-              + (run.checkpoints().isOn()
-                  ? resumeCommand(directory)
+              + (run.checkpoints().isOn() && Files.exists(directory.resume())
+                  ? resumeCommand()
                   : "in a new run with --from "
                       + ShellWord.of(directory.root().toString())
-                      + "; --resume needs a run with --set checkpoint.dir=DIR"));
+                      + "; --resume needs a run with --set checkpoint.dir=DIR, or one that has lasted a minute on one machine"));
     }
   }
 
@@ -329,7 +324,7 @@ public final class TrainingRun {
     return evaluator.hasFailedBySilentLinks() ? ExitCode.FAILED : ExitCode.OK;
   }
 
-  private static String where(RunDirectory directory) {
+  private String where() {
     return "results     " + directory.root();
   }
 
@@ -417,9 +412,9 @@ public final class TrainingRun {
             + " more in split.txt";
   }
 
-  private void train(RunAssembly assembly, RunDirectory directory, Split split, RunDisplay page)
+  private void train(RunAssembly assembly, Split split, RunDisplay page)
       throws InterruptedException {
-    prepareToGoOn(assembly, directory);
+    prepareToGoOn(assembly);
     if (trainer.outlivesClient()) {
       interruption.detachOnHangUp();
     }
@@ -430,7 +425,7 @@ public final class TrainingRun {
                   "run "
                       + run.id()
                       + " continues if this terminal closes; reattach with: "
-                      + resumeCommand(directory)));
+                      + resumeCommand()));
     }
     EarlierRun begun = request.begun();
     try (MetricsCsv metrics = begun == null ? directory.openMetrics() : begun.openMetrics()) {
@@ -454,7 +449,6 @@ public final class TrainingRun {
             outcome = result;
             MetricsSeries series = new MetricsSeries(request.name(), rows);
             results = new ResultFiles(request, directory, result, split, series, evaluator);
-            results.writeNumbers();
           });
     }
   }

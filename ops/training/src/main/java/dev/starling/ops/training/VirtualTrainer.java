@@ -2,6 +2,7 @@ package dev.starling.ops.training;
 
 import dev.starling.learning.Learner;
 import dev.starling.measure.LastLearners;
+import dev.starling.measure.LearnerScore;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
@@ -16,6 +17,7 @@ import dev.starling.sim.VirtualOptions;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRun;
 import dev.starling.sim.VirtualRunListener;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Trains in virtual time, on the calling thread. Not thread-safe. */
@@ -53,6 +55,11 @@ public record VirtualTrainer(
                 @Override
                 public void onLast(LastLearners last) {
                   rows.onLast(last);
+                }
+
+                @Override
+                public int onScored(List<LearnerScore> validation) {
+                  return models.expect(validation);
                 }
 
                 @Override

@@ -9,14 +9,17 @@ import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
+import dev.starling.data.DateOrder;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
+import dev.starling.data.TimeFeatures;
 import dev.starling.model.ColumnEmbedding;
 import dev.starling.ops.predict.Predictor;
 import dev.starling.random.RandomStream;
 import dev.starling.saved.ModelDescription;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +77,31 @@ class OnnxFileTest {
         assertNear(numbers[row][0], ours.number(row));
       }
       assertThat(numbers[0][0]).isBetween(20.0, 120.0);
+    }
+  }
+
+  @Test
+  void shouldReproduceACosineEvenWhereItIsOnlyRoundingNoise() throws OrtException {
+    TimeFeatures daily = new TimeFeatures(DateOrder.values()[0], List.of(86_400.0));
+    FeatureColumn time =
+        new FeatureColumn(
+            "time", List.of(), 0, List.of(Scale.NONE, Scale.NONE, Scale.NONE), false, daily);
+    ModelDescription model =
+        ModelDescription.of("1.2", "linear", new DataSchema(List.of(time), Schemas.weight()));
+    // The weight magnifies the cosine at 6:00 and 18:00, which is about 1e-11, as close knots do.
+    float[] theta = {0, 0, 1e14f, 0};
+    double[][] seconds = new double[1000][];
+    // The start of 1970, where the sine is 0, then the hours of 2024.
+    Arrays.setAll(seconds, hour -> new double[] {hour == 0 ? 0 : 1_704_067_200.0 + 3600 * hour});
+
+    try (Predictor ours = new Predictor(model, theta);
+        OrtSession.Result theirs = run(model, theta, Map.of("time", seconds))) {
+      double[][] numbers = (double[][]) theirs.get("prediction").orElseThrow().getValue();
+      for (int row = 0; row < seconds.length; row++) {
+        float[] features = {0, 0, (float) daily.feature(seconds[row][0], 2)};
+        ours.take(new DataSet("hour", features.length, 0, features, new float[1]));
+        assertNear(numbers[row][0], ours.number(0));
+      }
     }
   }
 

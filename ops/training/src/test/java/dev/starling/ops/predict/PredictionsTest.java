@@ -31,10 +31,13 @@ import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -220,7 +223,7 @@ class PredictionsTest {
   @Test
   void shouldLeaveAFileAsItIsWhenARowIsWrong() throws IOException {
     Path file = folder.resolve("told.csv");
-    Files.writeString(file, "old");
+    Files.writeString(file, "old,prediction");
     PredictionInput wrong = input(WEIGHT, "height\n1\n2\ntall\n");
     assertThatThrownBy(
             () ->
@@ -228,7 +231,54 @@ class PredictionsTest {
                     file, Interruption.none(), out -> on(2, WEIGHT).write(wrong, CSV, out)))
         .isInstanceOf(DataException.class)
         .hasMessageContaining("row 4, height contains 'tall'");
-    assertThat(file).hasContent("old");
+    assertThat(file).hasContent("old,prediction");
+    assertThat(folder).isDirectoryNotContaining(path -> !path.equals(file));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a.csv", "a.csv.gz", "a.csv.zst", "a.parquet"})
+  void shouldReplaceEarlierPredictionsAndKeepTheirMode(String name) throws IOException {
+    Set<PosixFilePermission> mode = PosixFilePermissions.fromString("rw-r-----");
+    Path file = Files.setPosixFilePermissions(Files.createFile(folder.resolve(name)), mode);
+    byte[] first = Files.readAllBytes(written(WEIGHT, "height\n1\n", name));
+    SavedModel classifier = model("logistic", Target.ofClasses("kind", List.of("a", "b,c")), 1, 0);
+
+    written(classifier, "height,prediction\n2,x\n", name);
+    assertThat(Files.readAllBytes(file)).isNotEqualTo(first);
+    written(WEIGHT, "height\n1\n", name);
+
+    assertThat(file).hasBinaryContent(first);
+    assertThat(Files.getPosixFilePermissions(file)).isEqualTo(mode);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"height;prediction\n1;2,5\n", "{\"height\":1,\"prediction\":2.5}\n"})
+  void shouldKnowPredictionsInTheOtherTextFormats(String earlier) throws IOException {
+    Files.writeString(folder.resolve("a.csv"), earlier);
+    assertThat(written(WEIGHT, "height\n1\n", "a.csv")).content().startsWith("height,prediction");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"height,weight\n1,2\n", "a,prediction,b\n", "PAR1\0", "\n", "prediction"})
+  void shouldReplaceNoOtherFile(String precious) throws IOException {
+    Path file = Files.writeString(folder.resolve("table.csv"), precious);
+    assertThatThrownBy(() -> written(WEIGHT, "height\n1\n", "table.csv"))
+        .hasMessageContaining("table.csv exists, and does not hold predictions");
+    assertThat(Files.readString(file)).isEqualTo(precious);
+  }
+
+  @Test
+  void shouldRefuseAFileThatAnotherCommandIsWriting() throws IOException {
+    Path file = folder.resolve("a.csv");
+    OutputFile.write(
+        file,
+        Interruption.none(),
+        out -> {
+          out.write('x');
+          assertThatThrownBy(() -> written(WEIGHT, "height\n1\n", "a.csv"))
+              .hasMessageContaining("a.csv is in use by another command");
+        });
+    assertThat(file).hasContent("x");
     assertThat(folder).isDirectoryNotContaining(path -> !path.equals(file));
   }
 

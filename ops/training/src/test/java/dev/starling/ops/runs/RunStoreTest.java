@@ -55,7 +55,7 @@ class RunStoreTest {
     assertThat(StoredRun.read(store.find("seed")).isUnderWay())
         .as("a file that was left behind")
         .isFalse();
-    try (RunLock held = RunLock.take(directory)) {
+    try (RunLock held = RunLock.claim(directory)) {
       assertThat(StoredRun.read(store.find("seed")).isUnderWay()).isTrue();
     }
     assertThat(StoredRun.read(store.find("seed")).isUnderWay()).isFalse();
@@ -64,6 +64,28 @@ class RunStoreTest {
     RunDirectory fresh = RunDirectory.create(folder.resolve("fresh"));
     Files.createFile(fresh.lock());
     assertThat(RunDirectory.create(fresh.root()).root()).isEqualTo(fresh.root());
+  }
+
+  @Test
+  void shouldGiveADirectoryToOneCommandAndLeaveItAsItWas() throws IOException {
+    RunDirectory fresh = RunDirectory.at(folder.resolve("fresh"));
+    try (RunLock held = RunLock.claimEmpty(fresh)) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> RunLock.claimEmpty(fresh))
+          .withMessageContaining("fresh is in use by another command");
+      assertThat(fresh.lock()).exists();
+    }
+    assertThat(fresh.root()).doesNotExist();
+
+    Files.createDirectory(fresh.root());
+    RunLock.claimEmpty(fresh).close();
+    assertThat(fresh.root()).isEmptyDirectory();
+
+    RunDirectory used = RunDirectory.at(folder.resolve("seed"));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> RunLock.claimEmpty(used))
+        .withMessageContaining("is not empty");
+    assertThat(used.lock()).doesNotExist();
   }
 
   @Test

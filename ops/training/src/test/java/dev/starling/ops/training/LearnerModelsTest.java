@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.starling.measure.LearnerScore;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.NpyFile;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -46,11 +48,24 @@ class LearnerModelsTest {
   void shouldChooseAmongTheModelsThatThereAre(@TempDir Path runs) {
     RunDirectory directory = RunDirectory.create(runs.resolve("run"));
     LearnerModels models = new LearnerModels(directory, 1);
+    models.expect(List.of(score(0, 0.9), score(1, 0.5), score(2, 0.1)));
     models.keep(0, new float[] {1});
     models.keep(2, new float[] {3});
     models.finish(List.of(score(0, 0.9), score(1, 0.5), score(2, 0.1)), true);
     assertThat(NpyFile.read(directory.model())).containsExactly(3);
     assertThat(models.missing(3)).hasToString("{1}");
+  }
+
+  @Test
+  void shouldSaveTheRepresentativeModelBeforeAnyOtherFile(@TempDir Path run) throws IOException {
+    RunDirectory directory = RunDirectory.at(run);
+    Files.createFile(run.resolve("models"));
+    LearnerModels models = new LearnerModels(directory, 1);
+
+    assertThat(models.expect(List.of(score(0, 0.9), score(1, 0.1), score(2, 0.5)))).isEqualTo(2);
+    assertThatThrownBy(() -> models.keep(2, new float[] {3})).hasMessageContaining("cannot write");
+
+    assertThat(NpyFile.read(directory.model())).containsExactly(3);
   }
 
   @Test
