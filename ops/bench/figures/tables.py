@@ -14,7 +14,7 @@ OWN = "starling"
 TORCH = "PyTorch"
 LINK_TCP = "plain TCP"
 # The cases of `bench transfer-lan`, in its order.
-LINKS = ("no rate limit", "the same with certificates", "no rate limit, 1 % loss", "1 Gbit/s, 20 ms round trip",
+LINKS = ("no rate limit", "the same, sealed as by default", "no rate limit, 1 % loss", "1 Gbit/s, 20 ms round trip",
          "1 Gbit/s, 80 ms round trip", "100 Mbit/s", "1 Gbit/s, 20 ms round trip, 1 % loss, without BBR")
 LAN_METHODS = {"DDP": "DDP", "DDP fp16": "DDP with the fp16 hook", "DDP PowerSGD": "DDP with the PowerSGD hook",
                "post-local SGD": "post-local SGD"}

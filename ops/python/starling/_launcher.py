@@ -14,7 +14,7 @@ from urllib.parse import unquote, urlparse
 from ._errors import StarlingError
 
 BUNDLE = Path(__file__).resolve().parent / "_bundle"
-BUNDLED_COMMANDS = ("member", "status", "certificate")
+BUNDLED_COMMANDS = ("member", "status", "token", "certificate")
 INSTALL_ARCHIVE = (
     "install Java 17 or later, unpack starling-VERSION-linux-ARCH.tar.gz (`mvn -DskipTests package` builds it in "
     "ops/target), and set STARLING_HOME to the unpacked folder or put its bin folder on the PATH")

@@ -19,8 +19,10 @@ RUN ln -s /opt/starling-* /opt/starling \
   && starling train --data digits --learners 2 --updates 1 --no-bounds --quiet --out /tmp/run \
   && rm -rf /tmp/run /root/.javacpp /root/.cache \
   && groupadd --gid 10001 starling \
-  && useradd --uid 10001 --gid 10001 --create-home --home-dir /var/lib/starling starling
+  && useradd --uid 10001 --gid 10001 --create-home --home-dir /var/lib/starling starling \
+  && install -d -m 700 -o starling -g starling /var/lib/starling/.config /var/lib/starling/.config/starling
 
+# The image holds no token: set STARLING_TOKEN or STARLING_TOKEN_FILE, or share a volume at .config/starling.
 # Numeric, because Kubernetes cannot verify runAsNonRoot for a user name.
 USER 10001:10001
 WORKDIR /var/lib/starling

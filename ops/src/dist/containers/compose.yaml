@@ -8,6 +8,8 @@ x-node: &node
   shm_size: 1gb
   # A node hands its learners over to other nodes before it exits.
   stop_grace_period: 60s
+  # The first node to start makes the token here. To see it: docker compose exec node1 starling token
+  volumes: ["token:/var/lib/starling/.config/starling"]
   environment:
     # Limits the Java heap; models need off-heap memory in addition.
     STARLING_JAVA_OPTS: -Xmx1g
@@ -32,3 +34,6 @@ services:
     pull_policy: never
     depends_on: [node1]
     command: ["node", "--name", "node3", "--bind", "node3", "--lanes", "2", "--join", "node1,node2,node3"]
+
+volumes:
+  token: {}

@@ -1,4 +1,5 @@
 # Three nodes: set image: to the name of your image, then
+# openssl rand -hex 16 | kubectl create secret generic starling --from-file=token=/dev/stdin
 # kubectl apply -f kubernetes.yaml
 # kubectl exec starling-0 -- env STARLING_JAVA_OPTS=-Xmx512m starling train --cluster starling-0
 apiVersion: v1
@@ -58,6 +59,8 @@ spec:
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
           env:
+            - name: STARLING_TOKEN
+              valueFrom: {secretKeyRef: {name: starling, key: token}}
             - name: POD
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: ADDRESS

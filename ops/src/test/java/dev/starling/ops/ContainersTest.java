@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.aeron.TcpPort;
+import dev.starling.cluster.tls.Token;
 import dev.starling.ops.command.NodeCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -67,6 +69,18 @@ class ContainersTest {
   void shouldGiveTheServiceACacheThatNeedsNoHomeDirectory() throws IOException {
     assertThat(Files.readAllLines(FOLDER.resolveSibling("systemd/starling.service")))
         .contains("CacheDirectory=starling", "Environment=XDG_CACHE_HOME=/var/cache");
+  }
+
+  @Test
+  void shouldGiveAllNodesOneTokenWithoutHoldingIt() throws IOException {
+    Path own = Token.ownFile(Map.of("HOME", "/var/lib/starling")).getParent();
+    assertThat(FOLDER.resolve("compose.yaml")).content().contains("\"token:" + own + "\"");
+    assertThat(FOLDER.resolve("Dockerfile")).content().containsPattern("-o starling .* " + own);
+    assertThat(FOLDER.resolve("kubernetes.yaml"))
+        .content()
+        .containsPattern("name: " + Token.VARIABLE + "\\s+valueFrom: .secretKeyRef");
+    assertThat(Files.readAllLines(FOLDER.resolveSibling("systemd/starling.service")))
+        .contains("Environment=" + Token.FILE_VARIABLE + "=/etc/starling/token");
   }
 
   @Test

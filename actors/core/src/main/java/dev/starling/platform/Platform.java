@@ -1,6 +1,7 @@
 package dev.starling.platform;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -55,6 +56,13 @@ public enum Platform {
   /** Returns the path of the {@code java} that runs this JVM, for starting another. */
   public static String javaCommand() {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+  }
+
+  /** Returns whether this JVM may use its optimizing compiler, C2. */
+  public static boolean hasOptimizingCompiler() {
+    return !ManagementFactory.getRuntimeMXBean()
+        .getInputArguments()
+        .contains("-XX:TieredStopAtLevel=1");
   }
 
   /** Returns the name for messages. */

@@ -136,7 +136,7 @@ public final class ClusterClient implements AutoCloseable {
                     tls));
     HostPort reached;
     try {
-      reached = JoinProbe.require(node, tls, PROBE_MILLIS);
+      reached = JoinProbe.require(node, tls, PROBE_MILLIS, (int) TIMEOUT.toMillis());
     } catch (RuntimeException fault) {
       endOnceStarted(starting);
       throw fault;

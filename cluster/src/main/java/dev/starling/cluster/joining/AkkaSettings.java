@@ -36,11 +36,10 @@ public final class AkkaSettings {
   private AkkaSettings() {}
 
   /** Returns the configuration of a client that is not a member; port 0 picks a free port. */
-  public static Config ofClient(
-      String host, int port, Optional<TlsSettings> tls, Config overrides) {
+  public static Config ofClient(String host, int port, Config overrides) {
     Map<String, Object> own =
         Map.of("akka.actor.provider", "remote", "akka.scheduler.tick-duration", "50ms");
-    return of(host, port, own, tls, overrides);
+    return of(host, port, own, overrides);
   }
 
   /**
@@ -65,32 +64,20 @@ public final class AkkaSettings {
         .orElse(direct);
   }
 
-  public static Config of(String host, int port, Map<String, Object> own, Config overrides) {
-    return of(host, port, own, Optional.empty(), overrides);
-  }
-
   /**
    * Returns the configuration of an actor system at {@code host} and {@code port}.
    *
    * @param own settings in addition to the address
    * @param overrides the user's settings, which take precedence over Starling's defaults
    */
-  public static Config of(
-      String host, int port, Map<String, Object> own, Optional<TlsSettings> tls, Config overrides) {
+  public static Config of(String host, int port, Map<String, Object> own, Config overrides) {
     return ConfigFactory.parseMap(Map.of(HOST, host, PORT, port))
         .withFallback(ConfigFactory.parseMap(own))
         .withFallback(Build.current().config())
-        .withFallback(
-            tls.map(files -> files.requireUsable().config().withFallback(overrides))
-                .orElse(overrides))
+        .withFallback(overrides)
         .withFallback(ConfigFactory.parseResources("starling-akka.conf"))
         .withFallback(ConfigFactory.defaultReference())
         .resolve();
-  }
-
-  /** Returns the configuration of a client that is not a member; port 0 picks a free port. */
-  public static Config ofClient(String host, int port, Config overrides) {
-    return ofClient(host, port, Optional.empty(), overrides);
   }
 
   /**
@@ -114,17 +101,6 @@ public final class AkkaSettings {
             .and(
                 SSLEngineProviderSetup.create(
                     system -> new TlsEngineProvider(system, credential))));
-  }
-
-  /** Starts an actor system. */
-  public static ActorSystem<Void> start(Behavior<Void> guardian, String name, Config config) {
-    ClassLoader classes =
-        Objects.requireNonNullElse(
-            Thread.currentThread().getContextClassLoader(), AkkaSettings.class.getClassLoader());
-    return ActorSystem.create(
-        guardian,
-        name,
-        BootstrapSetup.create(config).withClassloader(new AkkaManifestsOnly(classes)));
   }
 
   /**

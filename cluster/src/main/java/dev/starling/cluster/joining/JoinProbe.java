@@ -14,11 +14,9 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -30,19 +28,11 @@ import javax.security.auth.x500.X500Principal;
  * explanation; this probe reports within seconds why a join would fail. Stateless.
  */
 public final class JoinProbe {
-  /** The header of an Akka Artery TCP connection: the magic bytes and a stream id. */
-  private static final byte[] PLAIN_GREETING = "AKKA\u0001".getBytes(StandardCharsets.ISO_8859_1);
-
-  /**
-   * A TLS node closes the connection at once on a plaintext header; a plaintext node stays silent.
-   */
-  private static final int SILENCE_MS = 500;
-
   private JoinProbe() {}
 
   /**
-   * Checks that a node at this address is reachable with this node's TLS settings. If a name
-   * resolves to several addresses, as localhost often does, each is tried.
+   * Checks that a node at this address is reachable with this process's token or certificate. If a
+   * name resolves to several addresses, as localhost often does, each is tried.
    *
    * @param timeoutMs timeout for each address; at least 1
    * @return {@code node}, or its IP address if it was not found at the name's first address
@@ -50,20 +40,17 @@ public final class JoinProbe {
    *     SiteFoundException} if the node is a site
    */
   public static HostPort require(HostPort node, TlsCredential credential, int timeoutMs) {
-    return require(node, Optional.of(credential), timeoutMs);
+    return require(node, credential, timeoutMs, timeoutMs);
   }
 
+  /** Checks a node, which may take longer for its first handshake than its kernel to accept. */
   public static HostPort require(
-      HostPort node, Optional<? extends TlsCredential> tls, int timeoutMs) {
-    Optional<TlsEndpoint> identity = tls.map(TlsCredential::endpoint);
+      HostPort node, TlsCredential credential, int timeoutMs, int handshakeMs) {
+    TlsEndpoint identity = credential.endpoint();
     InetAddress[] addresses = addresses(node.host());
     try (Socket socket = connect(node, addresses, timeoutMs)) {
-      socket.setSoTimeout(timeoutMs);
-      if (identity.isPresent()) {
-        shakeHands(socket, node, tls.get(), identity.get());
-      } else {
-        requirePlain(socket, node.toString());
-      }
+      socket.setSoTimeout(handshakeMs);
+      shakeHands(socket, node, credential, identity);
       InetAddress found = socket.getInetAddress();
       return found.equals(addresses[0]) ? node : new HostPort(HostNames.number(found), node.port());
     } catch (IOException fault) {
@@ -214,24 +201,5 @@ public final class JoinProbe {
         + " rejected this node's certificate ("
         + fault.getMessage()
         + "): its cluster.tls.authority must contain the issuer of this certificate";
-  }
-
-  private static void requirePlain(Socket socket, String node) throws IOException {
-    socket.setSoTimeout(SILENCE_MS);
-    socket.getOutputStream().write(PLAIN_GREETING);
-    try {
-      if (socket.getInputStream().read() == SiteFoundException.PROTOCOL_NAME.charAt(0)) {
-        throw new SiteFoundException(node);
-      }
-    } catch (SocketTimeoutException asItShouldBe) {
-      return;
-    }
-    throw new NodeException(
-        "the node at "
-            + node
-            + " uses TLS: pass --tls DIR, or set cluster.tls.key, cluster.tls.certificate and"
-            + " cluster.tls.authority on this side too; or that node is shutting down, in"
-            + " which case try again",
-        null);
   }
 }

@@ -1,6 +1,7 @@
 package dev.starling.cluster.seal;
 
 import dev.starling.platform.Daemons;
+import dev.starling.platform.Platform;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.BufferUtil;
@@ -40,6 +41,9 @@ public final class CipherWarmUp {
   }
 
   private static void run() {
+    if (!Platform.hasOptimizingCompiler()) {
+      return;
+    }
     int maxBytes = MAX_FRAME_BYTES + FrameSealer.OVERHEAD_BYTES;
     RunSecret secret = RunSecret.draw();
     FrameSealer sealer = new RunSeal(secret, 0).newSealer(0, 0, maxBytes);

@@ -6,7 +6,6 @@ import akka.remote.artery.tcp.SSLEngineProvider;
 import com.typesafe.config.Config;
 import dev.starling.cluster.NodeException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -22,14 +21,14 @@ import scala.Option;
 
 /**
  * Mutual TLS for Akka Artery. Replaces Akka's {@code RotatingKeysSSLEngineProvider}, which reads
- * only the first certificate of each file and so supports neither chains nor bundles. The files,
- * protocol and cipher suites come from that provider's settings, and peers are verified as there:
- * by a subject name in common, not by host name.
+ * only the first certificate of each file and so supports neither chains nor bundles. With
+ * certificates, the protocol and cipher suites come from that provider's settings, and peers are
+ * verified as there: by a subject name in common, not by host name.
  *
  * <p>Each new connection uses the current content of the files. Thread-safe.
  */
 public final class TlsEngineProvider implements SSLEngineProvider {
-  static final String SETTINGS = "akka.remote.artery.ssl.rotating-keys-engine";
+  private static final String SETTINGS = "akka.remote.artery.ssl.rotating-keys-engine";
 
   /** Akka settings that refuse every connection from or to the certificate of a submitter. */
   public static final String WITHOUT_SUBMITTERS = SETTINGS + ".refuse-submitters = on\n";
@@ -41,16 +40,6 @@ public final class TlsEngineProvider implements SSLEngineProvider {
   private final String protocol;
   private final String[] cipherSuites;
   private final boolean refusesSubmitters;
-
-  /** Called by Akka through reflection. */
-  public TlsEngineProvider(ActorSystem system) {
-    this(
-        system,
-        new TlsSettings(
-            Path.of(system.settings().config().getString(SETTINGS + ".key-file")),
-            Path.of(system.settings().config().getString(SETTINGS + ".cert-file")),
-            Path.of(system.settings().config().getString(SETTINGS + ".ca-cert-file"))));
-  }
 
   public TlsEngineProvider(ActorSystem system, TlsCredential credential) {
     Config settings = system.settings().config().getConfig(SETTINGS);

@@ -1,10 +1,7 @@
 package dev.starling.cluster.tls;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.NodeException;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -19,9 +16,6 @@ public record TlsSettings(Path key, Path certificate, Path authority) implements
   public static final String KEY_FILE = "tls.key";
   public static final String CERTIFICATE_FILE = "tls.pem";
   public static final String AUTHORITY_FILE = "ca.pem";
-
-  private static final String ENGINE = TlsEngineProvider.class.getName();
-  private static final String FILES = TlsEngineProvider.SETTINGS + ".";
 
   /** Returns the files that {@code starling certificate} writes into a directory. */
   public static TlsSettings of(Path directory) {
@@ -51,21 +45,5 @@ public record TlsSettings(Path key, Path certificate, Path authority) implements
   @Override
   public TlsIdentity endpoint() {
     return TlsIdentity.read(this);
-  }
-
-  /** Returns the Akka settings that select {@link TlsEngineProvider}; they override the user's. */
-  public Config config() {
-    return ConfigFactory.parseMap(
-        Map.of(
-            "akka.remote.artery.transport",
-            "tls-tcp",
-            "akka.remote.artery.ssl.ssl-engine-provider",
-            ENGINE,
-            FILES + "key-file",
-            key.toAbsolutePath().toString(),
-            FILES + "cert-file",
-            certificate.toAbsolutePath().toString(),
-            FILES + "ca-cert-file",
-            authority.toAbsolutePath().toString()));
   }
 }

@@ -2,12 +2,15 @@ package dev.starling.cluster.joining;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
+import dev.starling.cluster.membership.TestMember;
+import dev.starling.cluster.tls.Token;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.net.ServerSocket;
-import java.util.Optional;
+import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,9 +38,12 @@ class HostNamesTest {
     InetAddress second = InetAddress.getAllByName("::1")[0];
     Assumptions.assumeTrue(
         NetworkInterface.getByInetAddress(second) != null, "platform: needs IPv6");
-    try (ServerSocket node = new ServerSocket(0, 1, second)) {
-      HostPort typed = new HostPort("localhost", node.getLocalPort());
-      assertThat(JoinProbe.require(typed, Optional.empty(), 1000).host())
+    Token token = Token.random();
+    Config address =
+        ConfigFactory.parseMap(Map.of("akka.remote.artery.canonical.hostname", "[::1]"));
+    try (TestMember node = new TestMember(address, token)) {
+      HostPort typed = new HostPort("localhost", node.port());
+      assertThat(JoinProbe.require(typed, token, 30_000).host())
           .isEqualTo(HostNames.number(second));
     }
   }

@@ -10,6 +10,8 @@ import akka.cluster.Cluster;
 import akka.cluster.MemberStatus;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.starling.cluster.joining.AkkaSettings;
+import dev.starling.cluster.tls.TlsCredential;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +34,26 @@ public final class TestMember implements AutoCloseable {
   final Cluster cluster;
   private final CompletableFuture<Void> up = new CompletableFuture<>();
 
+  /** Starts a member without TLS. */
   public TestMember(Config overrides) {
+    this(ActorSystem.create(Behaviors.<Void>empty(), "starling", config(overrides)));
+  }
+
+  public TestMember(TlsCredential credential) {
+    this(ConfigFactory.empty(), credential);
+  }
+
+  public TestMember(Config overrides, TlsCredential credential) {
+    this(AkkaSettings.start(Behaviors.empty(), "starling", config(overrides), credential));
+  }
+
+  private TestMember(ActorSystem<Void> system) {
+    this.system = system;
+    cluster = Cluster.get(Adapter.toClassic(system));
+    cluster.registerOnMemberUp(() -> up.complete(null));
+  }
+
+  private static Config config(Config overrides) {
     Config here =
         ConfigFactory.parseMap(
             Map.of(
@@ -44,17 +65,11 @@ public final class TestMember implements AutoCloseable {
                 "1s",
                 "akka.cluster.shutdown-after-unsuccessful-join-seed-nodes",
                 "60s"));
-    system =
-        ActorSystem.create(
-            Behaviors.<Void>empty(),
-            "starling",
-            overrides
-                .withFallback(here)
-                .withFallback(ConfigFactory.parseResources("starling-akka.conf"))
-                .withFallback(ConfigFactory.defaultReference())
-                .resolve());
-    cluster = Cluster.get(Adapter.toClassic(system));
-    cluster.registerOnMemberUp(() -> up.complete(null));
+    return overrides
+        .withFallback(here)
+        .withFallback(ConfigFactory.parseResources("starling-akka.conf"))
+        .withFallback(ConfigFactory.defaultReference())
+        .resolve();
   }
 
   public int port() {

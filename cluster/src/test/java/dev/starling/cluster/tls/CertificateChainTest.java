@@ -17,7 +17,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.agrona.concurrent.SystemEpochClock;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,14 +47,14 @@ class CertificateChainTest {
   @Test
   void shouldChangeTheAuthorityOfARunningNode() throws IOException {
     TlsSettings files = files("a intermediate", "old");
-    try (TestMember seed = new TestMember(files.config()).form()) {
+    try (TestMember seed = new TestMember(files).form()) {
       probe(seed, files("a intermediate old", "old"));
       TlsSettings rotated = files("b", "new old");
       assertThatThrownBy(() -> probe(seed, rotated))
           .hasMessageContaining("rejected this node's certificate");
 
       replace(files, files("a intermediate", "old new"));
-      try (TestMember joining = new TestMember(rotated.config())) {
+      try (TestMember joining = new TestMember(rotated)) {
         joining.join(seed).awaitUp().awaitMembers(2);
 
         replace(files, files("b", "new"));
@@ -202,7 +201,7 @@ class CertificateChainTest {
   }
 
   private static void probe(TestMember node, TlsSettings files) {
-    JoinProbe.require(new HostPort("127.0.0.1", node.port()), Optional.of(files), 30_000);
+    JoinProbe.require(new HostPort("127.0.0.1", node.port()), files, 30_000);
   }
 
   private static Instant inDays(int days) {

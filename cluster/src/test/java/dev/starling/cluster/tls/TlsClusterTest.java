@@ -15,7 +15,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class TlsClusterTest {
   private static final int TIMEOUT_MS = 30_000;
-  private static final int MAX_TRIED = 20;
 
   @TempDir private static Path folder;
   private static CertificatesForTests certificates;
@@ -44,9 +42,9 @@ class TlsClusterTest {
 
   @Test
   void shouldFormAClusterOverTls() {
-    try (TestMember seed = new TestMember(first.config()).form();
-        TestMember joining = new TestMember(second.config())) {
-      JoinProbe.require(new HostPort("127.0.0.1", seed.port()), Optional.of(second), TIMEOUT_MS);
+    try (TestMember seed = new TestMember(first).form();
+        TestMember joining = new TestMember(second)) {
+      JoinProbe.require(new HostPort("127.0.0.1", seed.port()), second, TIMEOUT_MS);
       joining.join(seed).awaitUp();
       joining.awaitMembers(2);
     }
@@ -54,10 +52,10 @@ class TlsClusterTest {
 
   @Test
   void shouldKeepOutANodeWithoutACertificateOrOfAnotherAuthorityOrName() {
-    try (TestMember seed = new TestMember(first.config()).form();
+    try (TestMember seed = new TestMember(first).form();
         TestMember without = new TestMember(TestMember.IMPATIENT);
-        TestMember foreign = new TestMember(TestMember.IMPATIENT.withFallback(stranger.config()));
-        TestMember misnamed = new TestMember(TestMember.IMPATIENT.withFallback(other.config()))) {
+        TestMember foreign = new TestMember(TestMember.IMPATIENT, stranger);
+        TestMember misnamed = new TestMember(TestMember.IMPATIENT, other)) {
       misnamed.join(seed);
       without.join(seed);
       foreign.join(seed);
@@ -65,17 +63,11 @@ class TlsClusterTest {
       assertThat(foreign.awaitEnd()).isSameAs(CoordinatedShutdown.clusterJoinUnsuccessfulReason());
       assertThat(misnamed.awaitEnd()).isSameAs(CoordinatedShutdown.clusterJoinUnsuccessfulReason());
       assertThat(seed.members()).isEqualTo(1);
-      assertThat(whyNot(seed, Optional.empty()))
-          .isEqualTo(
-              "the node at 127.0.0.1:%d uses TLS: pass --tls DIR, or set cluster.tls.key,"
-                      .formatted(seed.port())
-                  + " cluster.tls.certificate and cluster.tls.authority on this side too; or that node"
-                  + " is shutting down, in which case try again");
-      assertThat(whyNot(seed, Optional.of(stranger)))
+      assertThat(whyNot(seed, Token.random())).contains("uses certificates", "--tls DIR");
+      assertThat(whyNot(seed, stranger))
           .contains(
               "127.0.0.1:" + seed.port(), "is not signed by an authority in cluster.tls.authority");
-      assertThat(whyNot(seed, Optional.of(other)))
-          .contains("is for [starling], this node's for [finch]");
+      assertThat(whyNot(seed, other)).contains("is for [starling], this node's for [finch]");
     }
   }
 
@@ -83,8 +75,8 @@ class TlsClusterTest {
   void shouldTellThatTheOtherNodeDoesNotTrustThisOne() throws IOException {
     Path both = certificates.concatenate("both.pem", "ours", "theirs");
     TlsSettings trusting = new TlsSettings(second.key(), second.certificate(), both);
-    try (TestMember seed = new TestMember(stranger.config()).form()) {
-      assertThat(whyNot(seed, Optional.of(trusting))).contains("rejected this node's certificate");
+    try (TestMember seed = new TestMember(stranger).form()) {
+      assertThat(whyNot(seed, trusting)).contains("rejected this node's certificate");
     }
   }
 
@@ -93,20 +85,16 @@ class TlsClusterTest {
     int port;
     try (TestMember seed = new TestMember(ConfigFactory.empty()).form()) {
       port = seed.port();
-      JoinProbe.require(new HostPort("127.0.0.1", port), Optional.empty(), TIMEOUT_MS);
-      assertThat(whyNot(seed, Optional.of(first))).contains("does not use TLS");
+      assertThat(whyNot(seed, first)).contains("does not use TLS");
     }
     assertThatExceptionOfType(NodeException.class)
-        .isThrownBy(
-            () -> JoinProbe.require(new HostPort("127.0.0.1", port), Optional.empty(), TIMEOUT_MS))
+        .isThrownBy(() -> JoinProbe.require(new HostPort("127.0.0.1", port), first, TIMEOUT_MS))
         .withMessage(
             "no node is listening at 127.0.0.1:"
                 + port
                 + ": start it, wait if it is still starting, or check its port");
     assertThatExceptionOfType(NodeException.class)
-        .isThrownBy(
-            () ->
-                JoinProbe.require(new HostPort("no.such.name.invalid", 1), Optional.empty(), 1000))
+        .isThrownBy(() -> JoinProbe.require(new HostPort("no.such.name.invalid", 1), first, 1000))
         .withMessageContaining("unknown host no.such.name.invalid");
   }
 
@@ -115,7 +103,7 @@ class TlsClusterTest {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       HostPort address = new HostPort("127.0.0.1", silent.getLocalPort());
 
-      assertThat(messageOf(() -> JoinProbe.require(address, Optional.of(first), 500)))
+      assertThat(messageOf(() -> JoinProbe.require(address, first, 500)))
           .contains("did not complete the TLS handshake in time")
           .doesNotContain("does not use TLS");
     }
@@ -180,20 +168,26 @@ class TlsClusterTest {
   }
 
   @Test
-  void shouldNotBeOverruledBySettingsOfAkka() {
-    Config user = ConfigFactory.parseString("akka.remote.artery.transport = tcp");
-    assertThat(first.config().withFallback(user).getString("akka.remote.artery.transport"))
-        .isEqualTo("tls-tcp");
+  void shouldAdmitOnlyTheHoldersOfItsTokenWhateverTheSettingsOfAkkaSay() {
+    Token token = Token.random();
+    Config plain = ConfigFactory.parseString("akka.remote.artery.transport = tcp");
+    try (TestMember seed = new TestMember(plain, token).form();
+        TestMember holder = new TestMember(Token.parse(token.reveal(), "a copy"));
+        TestMember without = new TestMember(TestMember.IMPATIENT);
+        TestMember foreign = new TestMember(TestMember.IMPATIENT, Token.random())) {
+      without.join(seed);
+      foreign.join(seed);
+      holder.join(seed).awaitUp();
+      assertThat(without.awaitEnd()).isSameAs(CoordinatedShutdown.clusterJoinUnsuccessfulReason());
+      assertThat(foreign.awaitEnd()).isSameAs(CoordinatedShutdown.clusterJoinUnsuccessfulReason());
+      assertThat(seed.members()).isEqualTo(2);
+      assertThat(whyNot(seed, first)).contains("uses a token, not certificates");
+    }
   }
 
-  private static String whyNot(TestMember seed, Optional<TlsSettings> tls) {
+  private static String whyNot(TestMember seed, TlsCredential tls) {
     return messageOf(
-        () -> {
-          // One that is busy may close on a plain greeting later than the probe waits for that.
-          for (int tried = 0; tried < MAX_TRIED; tried++) {
-            JoinProbe.require(new HostPort("127.0.0.1", seed.port()), tls, TIMEOUT_MS);
-          }
-        });
+        () -> JoinProbe.require(new HostPort("127.0.0.1", seed.port()), tls, TIMEOUT_MS));
   }
 
   private static String refusal(TlsSettings settings) {

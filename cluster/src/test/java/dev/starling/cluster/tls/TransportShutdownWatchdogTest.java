@@ -25,8 +25,8 @@ class TransportShutdownWatchdogTest {
             folder.resolve("node.key"),
             certificates.concatenate("chain.pem", "node"),
             certificates.concatenate("authorities.pem", "root"));
-    try (TestMember peer = new TestMember(tls.config());
-        TestMember member = new TestMember(tls.config())) {
+    try (TestMember peer = new TestMember(tls);
+        TestMember member = new TestMember(tls)) {
       ExtendedActorSystem system = (ExtendedActorSystem) Adapter.toClassic(member.system);
       system
           .actorSelection("akka://starling@127.0.0.1:" + peer.port() + "/system/cluster")

@@ -21,6 +21,9 @@ class LanLinkTest {
   /** Wire size of a push of an MLP 196-64-10: 13,258 floats, versions and headers. */
   private static final int PUSH_BYTES = 56_000;
 
+  /** The tests' JVMs lack the C2 compiler, without which the cipher would limit the rate too. */
+  private static final String UNSEALED = "--seal=off";
+
   @TempDir private Path folder;
 
   @Test
@@ -68,7 +71,8 @@ class LanLinkTest {
         lan.limitEgress(machine, 2_500_000, 50);
       }
 
-      LanRun run = cluster.train(1, "--seed", "1", "--set", "gossip.between-machines=push");
+      LanRun run =
+          cluster.train(1, "--seed", "1", "--set", "gossip.between-machines=push", UNSEALED);
       RunSummary summary = run.awaitEnd(240);
 
       String told = cluster + "\n" + SummaryJson.write(summary);
@@ -111,7 +115,8 @@ class LanLinkTest {
 
   private static LanRun trainPaced(LanCluster cluster, int seconds) {
     String options =
-        "--learners %s --model mlp:64 --split iid --clock paced --update-rate %s --seconds %s --verbose";
+        "--learners %s --model mlp:64 --split iid --clock paced --update-rate %s --seconds %s --verbose "
+            + UNSEALED;
     return cluster.train(1, options.formatted(LEARNERS, UPDATE_RATE, seconds).split(" "));
   }
 

@@ -161,7 +161,8 @@ public final class DoctorCommand extends BaseCommand implements Callable<Integer
   private List<Finding> examinePeers(
       PlannedNode planned, Optional<AdvertisedAddress> advertised, List<HostPort> listed) {
     // The same default as that of a node, so that the test takes the node's path.
-    HostPort control = new HostPort(planned.bind().orElseGet(LocalAddress::outward), port);
+    HostPort control =
+        new HostPort(planned.bind().orElseGet(() -> LocalAddress.towards(joins)), port);
     HostPort self = advertised.map(AdvertisedAddress::control).orElse(control);
     return PeerChecks.examine(
         new PeerProber.Settings(

@@ -105,7 +105,7 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
       paramLabel = "HOST[:PORT]",
       description =
           "Address of this machine at which the node listens, optionally with the port of"
-              + " --port. Default: the address that this machine uses to reach others.")
+              + " --port. Default: the address that this machine uses to reach the nodes of --join, or else that of its default route.")
   private String bind;
 
   @Option(
@@ -412,7 +412,7 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
     if (bind == null) {
       boolean isUncertified =
           site != null && tls.settings().or(() -> TlsSettings.in(site)).isEmpty();
-      return isUncertified ? Keys.LOOPBACK_HOST : LocalAddress.outward();
+      return isUncertified ? Keys.LOOPBACK_HOST : LocalAddress.towards(joins);
     }
     if (!LocalAddress.canBind(bind)) {
       throw new IllegalArgumentException(

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.joining.JoinProbe;
+import dev.starling.cluster.tls.Token;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +20,7 @@ class EarlyConnectionTest {
       node = new HostPort("127.0.0.1", closed.getLocalPort());
     }
 
-    assertThat(isRepeated(() -> JoinProbe.require(node, Optional.empty(), 60_000))).isTrue();
+    assertThat(isRepeated(() -> JoinProbe.require(node, Token.random(), 60_000))).isTrue();
   }
 
   @Test

@@ -2,13 +2,13 @@ package dev.starling.ops.nodes;
 
 import dev.starling.cluster.seal.CipherWarmUp;
 import dev.starling.config.RunConfig;
+import dev.starling.platform.Platform;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.VirtualOptionsReader;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRun;
 import dev.starling.sim.VirtualRunListener;
-import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -51,9 +51,7 @@ public final class JitWarmUp {
   }
 
   private static void run() {
-    if (!ManagementFactory.getRuntimeMXBean()
-        .getInputArguments()
-        .contains("-XX:TieredStopAtLevel=1")) {
+    if (Platform.hasOptimizingCompiler()) {
       CipherWarmUp.start();
       try {
         simulate();

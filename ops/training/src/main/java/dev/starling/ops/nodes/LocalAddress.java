@@ -1,5 +1,9 @@
 package dev.starling.ops.nodes;
 
+import dev.starling.cluster.HostPort;
+import dev.starling.cluster.NodeException;
+import dev.starling.cluster.NodePorts;
+import dev.starling.cluster.client.ClientAddress;
 import dev.starling.platform.LocalPorts;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -7,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.util.List;
 
 /** Finds this machine's outward-facing IP address. */
 public final class LocalAddress {
@@ -17,8 +22,28 @@ public final class LocalAddress {
 
   private LocalAddress() {}
 
+  /**
+   * Returns the source address of the route to the first seed that is not on loopback, or else
+   * {@link #outward}.
+   *
+   * @param seeds each as {@code HOST[:PORT]}
+   */
+  public static String towards(List<String> seeds) {
+    for (String seed : seeds) {
+      try {
+        String own = ClientAddress.towards(HostPort.parse(seed.strip(), NodePorts.DEFAULT_CONTROL));
+        if (!InetAddress.getByName(own).isLoopbackAddress()) {
+          return own;
+        }
+      } catch (NodeException | UnknownHostException notYet) {
+        // A seed's name may appear in DNS only once that node is up.
+      }
+    }
+    return outward();
+  }
+
   /** Returns the source address of the default route; 127.0.0.1 if there is no such route. */
-  public static String outward() {
+  private static String outward() {
     try (DatagramSocket socket = new DatagramSocket()) {
       // Connecting a UDP socket sends nothing; it only looks up the route.
       socket.connect(new InetSocketAddress(InetAddress.getByAddress(SOMEWHERE), ANY_PORT));

@@ -1,5 +1,6 @@
 package dev.starling.ops.bench.process;
 
+import dev.starling.cluster.tls.Token;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.params.OpenBlas;
 import dev.starling.platform.Platform;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
 public final class ChildJvm {
   private static final String MOST_HEAP = "-Xmx1g";
   private static final String CLASS_PATH = System.getProperty("java.class.path");
+
+  /** A benchmark's nodes admit each other, and nobody who has the user's token. */
+  private static final Token TOKEN = Token.random();
 
   private ChildJvm() {}
 
@@ -76,7 +80,13 @@ public final class ChildJvm {
       command.addAll(List.of("-cp", CLASS_PATH, "dev.starling.ops.Starling"));
     }
     command.addAll(arguments);
-    return new ProcessBuilder(command).redirectErrorStream(true);
+    return withToken(command).redirectErrorStream(true);
+  }
+
+  private static ProcessBuilder withToken(List<String> command) {
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().put(Token.VARIABLE, TOKEN.reveal());
+    return builder;
   }
 
   private static ChildProcess logged(String main, ProcessBuilder builder) {
@@ -93,7 +103,7 @@ public final class ChildJvm {
         .forEach(command::add);
     command.addAll(List.of(MOST_HEAP, "-cp", classPath, main));
     Stream.of(arguments).map(String::valueOf).forEach(command::add);
-    ProcessBuilder builder = new ProcessBuilder(command);
+    ProcessBuilder builder = withToken(command);
     // A contender that uses ND4J directly must compute with the same kernels as Starling.
     builder.environment().put(OpenBlas.VARIABLE, OpenBlas.kernels());
     return builder;
