@@ -12,6 +12,8 @@ The network protocol and the algorithm are in the node. The manual is docs/pytor
 import importlib
 from types import ModuleType
 
+from ._algorithms import (Algorithm, AlgorithmContext, AsynchronousAlgorithm, GossipAlgorithm, Metric, Setting,
+                          SynchronousAlgorithm)
 from ._errors import StarlingError
 from ._join import join
 from ._member import Member
@@ -21,6 +23,8 @@ from ._scripts import experiment, local, simulate, train
 
 __all__ = ["Experiment", "GossipSampler", "Member", "Model", "Run", "StarlingError", "experiment", "join", "local",
            "simulate", "train"]
+__all__ += ["Algorithm", "AlgorithmContext", "AsynchronousAlgorithm", "GossipAlgorithm", "Metric", "Setting",
+            "SynchronousAlgorithm"]
 
 
 def __getattr__(name: str) -> ModuleType:

@@ -69,6 +69,11 @@ def load(path: str, name: str) -> Any:
     return _loaded.names[name]
 
 
+def loaded_files() -> list[str]:
+    """Returns the file of the latest `load`, and the neighbours that it has imported."""
+    return list(_loaded._stamps) if _loaded else []
+
+
 def _stamp(path: str) -> tuple[int, int, int] | None:
     try:
         status = os.stat(path)

@@ -6,7 +6,7 @@ import java.util.List;
  * The algorithm of a run with the values of its settings, as checked and completed by the registry.
  * Sent to every node of a cluster.
  *
- * @param name the registered name, or {@code class:NAME}
+ * @param name the registered name, {@code class:NAME} or {@code python:FILE:NAME}
  * @param timing carried here so that a node can read a run's description without the user's class
  * @param values in the order of their declaration
  * @param mixing the aggregation rule: see {@code RobustRules}
@@ -51,7 +51,12 @@ public record AlgorithmSettings(
 
   /** Returns whether the algorithm is a user's class, of whose mixing Starling knows nothing. */
   public boolean isCustom() {
-    return name.startsWith(CLASS_PREFIX);
+    return isCustom(name);
+  }
+
+  /** Returns whether a name is that of a user's class, in Java or in Python. */
+  public static boolean isCustom(String name) {
+    return name.startsWith(CLASS_PREFIX) || name.startsWith("python:");
   }
 
   /** Returns whether each learner keeps an {@link Anchor}. */

@@ -14,7 +14,6 @@ import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.topology.Topology;
 import dev.starling.version.VersionVector;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 
 /**
  * A learner's optimizer, paired with the protocol that communicates for it. {@link #of} creates
@@ -25,15 +24,14 @@ import java.util.function.LongConsumer;
  * @param correctsForSpeed whether the algorithm needs no learning-rate correction for unequal
  *     learner speeds
  * @param mixingPeriod updates between two mixings of a learner that sends after its updates
- * @param elapsedNs receives the time since the run began, before each input; null if the algorithm
- *     does not read the time
+ * @param progress called before each input; null if the algorithm does not read the time
  */
 public record GossipMethod(
     Optimizer optimizer,
     Function<MixedModel, GossipProtocol> protocol,
     boolean correctsForSpeed,
     int mixingPeriod,
-    LongConsumer elapsedNs) {
+    ProgressListener progress) {
 
   /** Creates a method that follows the gossip clock, and does not read the time. */
   public GossipMethod(Optimizer optimizer, Function<MixedModel, GossipProtocol> protocol) {
@@ -85,4 +83,13 @@ public record GossipMethod(
       PushBlocks blocks,
       long seed,
       int incarnation) {}
+
+  /** Receives what only the learner knows of its progress. */
+  public interface ProgressListener {
+    /**
+     * @param elapsedNs time since the run began
+     * @param earlierUpdates updates before this incarnation, which versions do not count
+     */
+    void onProgress(long elapsedNs, long earlierUpdates);
+  }
 }

@@ -23,9 +23,9 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.params.TensorSpans;
 import dev.starling.topology.Topology;
+import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 import java.util.BitSet;
-import java.util.function.LongConsumer;
 
 /**
  * One learner as a pure state machine: it trains its model on its local data on one clock, pushes
@@ -66,7 +66,7 @@ public final class Learner implements LearnerView, AutoCloseable {
   private final ModelAverage average;
 
   /** Null unless the algorithm reads the time. */
-  private final LongConsumer algorithmClock;
+  private final GossipMethod.ProgressListener algorithmClock;
 
   private LearnerState state = LearnerState.CREATED;
 
@@ -125,7 +125,7 @@ public final class Learner implements LearnerView, AutoCloseable {
     peers = parts.peers();
     silence = parts.silence();
     protocol = parts.protocol();
-    algorithmClock = parts.method().elapsedNs();
+    algorithmClock = parts.method().progress();
     average = ModelAverage.of(this.settings, currentModel());
   }
 
@@ -563,7 +563,8 @@ public final class Learner implements LearnerView, AutoCloseable {
 
   private void showTime(long nowNs) {
     if (algorithmClock != null) {
-      algorithmClock.accept(updates.elapsedNs(nowNs));
+      algorithmClock.onProgress(
+          updates.elapsedNs(nowNs), updates.updatesMade() - Version.count(versions.own()));
     }
   }
 

@@ -6,6 +6,7 @@ import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.data.NearestName;
+import dev.starling.python.PythonCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,7 +94,7 @@ public final class AlgorithmKeys {
     return found.orElseThrow(
         () ->
             new RunConfigException(
-                "there is no algorithm '%s'%s; choose %s, or class:NAME for your own"
+                "there is no algorithm '%s'%s; choose %s, or class:NAME or python:FILE.py:CLASS for your own"
                     .formatted(name, NearestName.question(name, names), String.join(", ", names))));
   }
 
@@ -110,9 +111,11 @@ public final class AlgorithmKeys {
    * is repeated with another {@code --algorithm}.
    */
   private static boolean isOverridden(String key, List<Config> layers) {
-    return layers.stream()
-        .flatMap(layer -> textIn(layer, "name").stream())
-        .anyMatch(name -> declares(name, key));
+    List<String> names = layers.stream().flatMap(layer -> textIn(layer, "name").stream()).toList();
+    return names.stream()
+        .filter(name -> !name.equals(names.get(names.size() - 1)))
+        // Looking up a Python class would run code that the user has just replaced.
+        .anyMatch(name -> PythonCode.isNamedBy(name) || declares(name, key));
   }
 
   private static boolean declares(String algorithm, String key) {

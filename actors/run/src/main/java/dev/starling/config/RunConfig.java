@@ -97,10 +97,11 @@ public final class RunConfig {
   }
 
   /**
-   * Like {@link #load}, but the source may name the rules by which an old model's data were read.
+   * Like {@link #load}, but the source may name the rules by which an old model's data were read. A
+   * user's algorithm is replaced, so that its code neither runs nor needs to be there.
    */
   public static RunConfig loadToEvaluate(Optional<Path> file, List<String> overrides) {
-    List<Config> layers = SettingLayers.read(file, overrides);
+    List<Config> layers = SettingLayers.withoutOwnAlgorithm(SettingLayers.read(file, overrides));
     file.ifPresent(stored -> SettingLayers.requireTrust(stored, layers));
     return of(layers, Optional.empty());
   }

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.data.NearestName;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
@@ -54,6 +55,19 @@ final class SettingLayers {
     layers.add(file.map(SettingLayers::readFile).orElse(ConfigFactory.empty()));
     overrides.forEach(text -> layers.add(withoutStoredKeys(override(text))));
     return layers;
+  }
+
+  /** Replaces the file's own algorithm with gossip, without the keys that gossip might refuse. */
+  static List<Config> withoutOwnAlgorithm(List<Config> layers) {
+    if (textIn(merge(layers), AlgorithmKeys.NAME).filter(AlgorithmSettings::isCustom).isEmpty()) {
+      return layers;
+    }
+    Config file = resolved(layers.get(0));
+    for (String path : List.of(AlgorithmKeys.BLOCK, "gossip", "faults", "run.topology")) {
+      file = file.withoutPath(path);
+    }
+    Config replaced = override(AlgorithmKeys.NAME + "=gossip").withFallback(file);
+    return Stream.concat(Stream.of(replaced), layers.stream().skip(1)).toList();
   }
 
   /** Merges the layers over the defaults. */

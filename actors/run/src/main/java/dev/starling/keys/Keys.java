@@ -530,7 +530,7 @@ public final class Keys {
       text("algorithm.name", "auto")
           .help(
               "The algorithm: anchored-gossip, primal-gossip, gossip, exchange, another that 'starling algorithms' lists,"
-                  + " such as dsgd or swift, or class:NAME for your own.",
+                  + " such as dsgd or swift, or class:NAME or python:FILE.py:CLASS for your own.",
               "gossip pushes models at random times; anchored-gossip adds a moving average of the received models; primal-gossip adds up the steps of learners with IID data; exchange is short for gossip.protocol ="
                   + " exchange. An algorithm's own settings, such as sync-period, also go into this"
                   + " block; 'starling config' lists them at its end.")

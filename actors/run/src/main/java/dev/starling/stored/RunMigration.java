@@ -7,6 +7,7 @@ import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.python.PythonCode;
 import dev.starling.rundir.RecordedLines;
 import dev.starling.rundir.RunDirectory;
 import java.nio.file.Path;
@@ -178,9 +179,12 @@ public final class RunMigration {
   }
 
   private static Optional<String> successor(String former, String algorithm) {
-    // The local-weight of anchored gossip is another setting than that of diloco.
+    // The local-weight of anchored gossip is another setting than that of diloco. No release with
+    // these keys had Python algorithms, and looking one up would run its code.
     Optional<AlgorithmSpec> spec =
-        AlgorithmRegistry.find(algorithm)
+        Optional.of(algorithm)
+            .filter(name -> !PythonCode.isNamedBy(name))
+            .flatMap(AlgorithmRegistry::find)
             .filter(found -> !found.name().equals(AlgorithmSettings.ANCHORED_GOSSIP));
     return SHARED_SETTINGS.get(former).stream()
         .filter(name -> spec.flatMap(found -> found.setting(name)).isPresent())

@@ -51,6 +51,7 @@ class RunCheckTest {
         "churn.trace § other.csv § RUN_KEYS",
         "checkpoint.dir § elsewhere § RUN_KEYS",
         "algorithm.name § class:a.B § RUN_KEYS",
+        "algorithm.name § python:rule.py:Rule § RUN_KEYS",
         "run.model § class:a.B § MODELS",
         "run.model § dl4j:other.zip § MODELS",
         "run.model § python:net.py:make § MODELS",

@@ -117,8 +117,7 @@ final class LearnerSweep implements SweepEngine {
       try {
         metrics = AlgorithmRegistry.find(name).map(AlgorithmSpec::metrics).orElse(List.of());
       } catch (IllegalArgumentException unusable) {
-        // The points of this algorithm are refused, with this reason.
-        continue;
+        throw new RunConfigException(place.apply(value.origin()) + unusable.getMessage(), unusable);
       }
       for (Metric metric : metrics) {
         CustomFigure figure = new CustomFigure(metric.name(), metric.title());

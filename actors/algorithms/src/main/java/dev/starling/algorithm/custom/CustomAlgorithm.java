@@ -44,4 +44,7 @@ public interface CustomAlgorithm {
    * diverged. Starling has just filled all {@linkplain AlgorithmContext#newVector vectors} with 0.
    */
   default void reset() {}
+
+  /** Frees what the instance holds, when its learner ends or leaves the node. */
+  default void close() {}
 }

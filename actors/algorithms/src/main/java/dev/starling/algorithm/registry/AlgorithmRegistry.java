@@ -41,12 +41,13 @@ public final class AlgorithmRegistry {
   }
 
   /**
-   * Finds an algorithm by its name or an alias, or loads {@code class:NAME}.
+   * Finds an algorithm by its name or an alias, or loads {@code class:NAME} or {@code
+   * python:FILE:NAME}. Loading runs code of the class, or the whole Python file.
    *
    * @throws IllegalArgumentException if the name is of a class that is missing or unusable
    */
   public static Optional<AlgorithmSpec> find(String name) {
-    if (name.startsWith(AlgorithmSettings.CLASS_PREFIX)) {
+    if (AlgorithmSettings.isCustom(name)) {
       return Optional.of(CustomAlgorithmLoader.load(name));
     }
     return BUILT_IN.stream()

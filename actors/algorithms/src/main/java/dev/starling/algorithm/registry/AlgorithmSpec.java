@@ -167,7 +167,7 @@ public final class AlgorithmSpec {
 
   /** Returns whether the algorithm is a user's class. */
   public boolean isCustom() {
-    return name.startsWith(AlgorithmSettings.CLASS_PREFIX);
+    return AlgorithmSettings.isCustom(name);
   }
 
   /** Returns the other names that select this algorithm. */

@@ -19,12 +19,12 @@ final class AsynchronousAdapter extends MessageAdapter<AsynchronousAlgorithm> {
 
   @Override
   protected int[] targets(long update) {
-    int[] peers = delegate().selectPeers(update);
+    int[] peers = delegate().selectPeers(context().inRun(update));
     for (int peer : peers) {
       if (!isNeighbour(peer)) {
         throw new IllegalArgumentException(
-            "%s.selectPeers returned %d, which is no neighbour of learner %d"
-                .formatted(delegate().getClass().getName(), peer, self()));
+            "%s has selected the peer %d, which is no neighbour of learner %d"
+                .formatted(context().name(), peer, self()));
       }
     }
     return peers;
@@ -50,6 +50,6 @@ final class AsynchronousAdapter extends MessageAdapter<AsynchronousAlgorithm> {
 
   @Override
   protected void finish(ParameterVector theta, long update) {
-    delegate().afterUpdate(theta, update);
+    delegate().afterUpdate(theta, context().inRun(update));
   }
 }

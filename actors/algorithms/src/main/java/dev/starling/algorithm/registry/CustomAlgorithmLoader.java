@@ -8,6 +8,7 @@ import dev.starling.algorithm.custom.AsynchronousAlgorithm;
 import dev.starling.algorithm.custom.GossipAlgorithm;
 import dev.starling.algorithm.custom.Metric;
 import dev.starling.algorithm.custom.SynchronousAlgorithm;
+import dev.starling.python.PythonCode;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -17,13 +18,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** Builds the declaration of a user's algorithm from its class. Thread-safe. */
 final class CustomAlgorithmLoader {
 
   private static final String SUMMARY = "a user's class";
-  private static final Map<String, AlgorithmSpec> LOADED = new ConcurrentHashMap<>();
+  private static final Map<String, Loaded> LOADED = new ConcurrentHashMap<>();
 
   private static final List<Class<?>> KINDS =
       List.of(GossipAlgorithm.class, AsynchronousAlgorithm.class, SynchronousAlgorithm.class);
@@ -31,18 +33,38 @@ final class CustomAlgorithmLoader {
   private CustomAlgorithmLoader() {}
 
   /**
-   * Loads {@code class:NAME}.
+   * Loads {@code class:NAME} or {@code python:FILE:NAME}.
    *
    * @throws IllegalArgumentException if the class is missing or unusable
    */
   static AlgorithmSpec load(String name) {
-    AlgorithmSpec spec = LOADED.get(name);
-    if (spec == null) {
-      // Not computeIfAbsent: the user's static initializer runs in here.
-      spec = declare(name, name.substring(AlgorithmSettings.CLASS_PREFIX.length()));
-      LOADED.putIfAbsent(name, spec);
+    Loaded loaded = LOADED.get(name);
+    // Not computeIfAbsent: the user's static initializer runs in here.
+    if (loaded == null || loaded.isOutdated().getAsBoolean()) {
+      if (PythonCode.isNamedBy(name)) {
+        PythonClass type = PythonClass.load(PythonCode.parse(name));
+        loaded = new Loaded(declare(name, type), type::isOutdated);
+      } else {
+        loaded =
+            new Loaded(
+                declare(name, name.substring(AlgorithmSettings.CLASS_PREFIX.length())),
+                () -> false);
+      }
+      LOADED.put(name, loaded);
     }
-    return spec;
+    return loaded.spec();
+  }
+
+  private static AlgorithmSpec declare(String name, PythonClass type) {
+    Function<AlgorithmContext, PythonAlgorithm> factory =
+        context -> new PythonAlgorithm(type, context);
+    AlgorithmSpec spec =
+        switch (type.timing()) {
+          case GOSSIP -> gossip(name, factory);
+          case ASYNCHRONOUS -> asynchronous(name, factory);
+          case SYNCHRONOUS -> synchronous(name, factory);
+        };
+    return spec.withSettings(type.settings().toArray(Setting[]::new)).withMetrics(type.metrics());
   }
 
   private static AlgorithmSpec declare(String name, String className) {
@@ -72,16 +94,27 @@ final class CustomAlgorithmLoader {
                   type.getName(), String.join(", ", KINDS.stream().map(Class::getName).toList())));
     }
     if (GossipAlgorithm.class.isAssignableFrom(type)) {
-      var factory = factoryOf(type.asSubclass(GossipAlgorithm.class));
-      return AlgorithmSpec.gossip(name, SUMMARY, setup -> new GossipAdapter(setup, factory))
-          .sends("log n", AlgorithmSpec.MeanPreservation.UNKNOWN);
+      return gossip(name, factoryOf(type.asSubclass(GossipAlgorithm.class)));
     }
-    if (AsynchronousAlgorithm.class.isAssignableFrom(type)) {
-      var factory = factoryOf(type.asSubclass(AsynchronousAlgorithm.class));
-      return AlgorithmSpec.asynchronous(
-          name, SUMMARY, setup -> new AsynchronousAdapter(setup, factory));
-    }
-    var factory = factoryOf(type.asSubclass(SynchronousAlgorithm.class));
+    return AsynchronousAlgorithm.class.isAssignableFrom(type)
+        ? asynchronous(name, factoryOf(type.asSubclass(AsynchronousAlgorithm.class)))
+        : synchronous(name, factoryOf(type.asSubclass(SynchronousAlgorithm.class)));
+  }
+
+  private static AlgorithmSpec gossip(
+      String name, Function<AlgorithmContext, ? extends GossipAlgorithm> factory) {
+    return AlgorithmSpec.gossip(name, SUMMARY, setup -> new GossipAdapter(setup, factory))
+        .sends("log n", AlgorithmSpec.MeanPreservation.UNKNOWN);
+  }
+
+  private static AlgorithmSpec asynchronous(
+      String name, Function<AlgorithmContext, ? extends AsynchronousAlgorithm> factory) {
+    return AlgorithmSpec.asynchronous(
+        name, SUMMARY, setup -> new AsynchronousAdapter(setup, factory));
+  }
+
+  private static AlgorithmSpec synchronous(
+      String name, Function<AlgorithmContext, ? extends SynchronousAlgorithm> factory) {
     return AlgorithmSpec.synchronous(name, SUMMARY, setup -> new SynchronousAdapter(setup, factory))
         .needs(GraphRequirement.DOUBLY_STOCHASTIC);
   }
@@ -137,4 +170,6 @@ final class CustomAlgorithmLoader {
       throw new IllegalArgumentException(field + " must be declared in a public class", e);
     }
   }
+
+  private record Loaded(AlgorithmSpec spec, BooleanSupplier isOutdated) {}
 }

@@ -37,6 +37,6 @@ final class GossipAdapter extends MessageAdapter<GossipAlgorithm> {
 
   @Override
   protected void finish(ParameterVector theta, long update) {
-    delegate().afterUpdate(theta, update);
+    delegate().afterUpdate(theta, context().inRun(update));
   }
 }

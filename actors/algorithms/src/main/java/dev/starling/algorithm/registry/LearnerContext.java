@@ -32,6 +32,7 @@ public final class LearnerContext implements AlgorithmContext {
 
   private ObjDoubleConsumer<Metric> metricSink = (metric, value) -> {};
   private long elapsedNs;
+  private long earlierUpdates;
   private double loss = Double.NaN;
   private double messageAge = Double.NaN;
 
@@ -57,14 +58,25 @@ public final class LearnerContext implements AlgorithmContext {
         : Optional.empty();
   }
 
-  /** Sets the time since the run began. */
-  public void setElapsedNs(long changed) {
-    elapsedNs = changed;
+  /** Sets the time since the run began, and the updates before the learner's latest restart. */
+  public void setProgress(long elapsedNs, long earlierUpdates) {
+    this.elapsedNs = elapsedNs;
+    this.earlierUpdates = earlierUpdates;
+  }
+
+  /** Converts the number of an update since the latest restart to its number in the run. */
+  long inRun(long update) {
+    return earlierUpdates + update;
   }
 
   /** Passes the values that the class records from now on to {@code sink}. */
   public void sendMetricsTo(ObjDoubleConsumer<Metric> sink) {
     metricSink = sink;
+  }
+
+  /** Returns the algorithm's name, as in {@code algorithm.name}. */
+  String name() {
+    return settings.name();
   }
 
   void setLoss(double changed) {
@@ -175,7 +187,7 @@ public final class LearnerContext implements AlgorithmContext {
 
   @Override
   public void record(Metric metric, double value) {
-    if (!metrics.contains(metric)) {
+    if (metrics.stream().noneMatch(declared -> declared.name().equals(metric.name()))) {
       throw new IllegalArgumentException(
           "the metric " + metric.name() + " must be a public static final field of the class");
     }

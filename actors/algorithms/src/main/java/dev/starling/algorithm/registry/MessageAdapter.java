@@ -71,4 +71,13 @@ abstract class MessageAdapter<T extends CustomAlgorithm> extends AsyncAlgorithm 
   protected final void checkpoint(StateFields state) {
     state.part(delegate::save, delegate::restore);
   }
+
+  @Override
+  public final void close() {
+    super.close();
+    // Null if the user's constructor has failed.
+    if (delegate != null) {
+      delegate.close();
+    }
+  }
 }

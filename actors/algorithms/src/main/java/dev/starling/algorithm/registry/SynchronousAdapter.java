@@ -24,11 +24,16 @@ final class SynchronousAdapter extends RoundAlgorithm {
     super(setup);
     context = new LearnerContext(setup);
     delegate = context.construct(constructor, this, this::vector);
-    period = delegate.syncPeriod();
-    if (period < 1) {
+    try {
+      period = delegate.syncPeriod();
+      if (period < 1) {
+        throw new IllegalArgumentException(
+            "the sync period of %s must be at least 1, was %d"
+                .formatted(setup.settings().name(), period));
+      }
+    } catch (RuntimeException e) {
       close();
-      throw new IllegalArgumentException(
-          delegate.getClass().getName() + ".syncPeriod must be at least 1, was " + period);
+      throw e;
     }
   }
 
@@ -77,5 +82,14 @@ final class SynchronousAdapter extends RoundAlgorithm {
   @Override
   protected void checkpoint(StateFields state) {
     state.part(delegate::save, delegate::restore);
+  }
+
+  @Override
+  public void close() {
+    super.close();
+    // Null if the user's constructor has failed.
+    if (delegate != null) {
+      delegate.close();
+    }
   }
 }

@@ -16,7 +16,6 @@ import dev.starling.learning.push.SecondMomentGossip;
 import dev.starling.learning.round.RoundsProtocol;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
-import java.util.function.LongConsumer;
 
 /** Creates the {@link GossipMethod} of any algorithm, whether built in or a user's class. */
 public final class GossipMethods {
@@ -103,9 +102,9 @@ public final class GossipMethods {
   }
 
   /** Only a user's class reads the time. */
-  private static LongConsumer clockOf(Optimizer algorithm) {
+  private static GossipMethod.ProgressListener clockOf(Optimizer algorithm) {
     return LearnerContext.of(algorithm)
-        .<LongConsumer>map(context -> context::setElapsedNs)
+        .<GossipMethod.ProgressListener>map(context -> context::setProgress)
         .orElse(null);
   }
 }

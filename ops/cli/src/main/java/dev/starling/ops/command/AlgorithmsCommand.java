@@ -31,7 +31,7 @@ public final class AlgorithmsCommand extends BaseCommand implements Runnable {
   @Parameters(
       arity = "0..1",
       paramLabel = "NAME",
-      description = "Shows only this algorithm, which may be class:NAME.")
+      description = "Shows only this algorithm, which may be class:NAME or python:FILE.py:CLASS.")
   private String name;
 
   @Override

@@ -26,7 +26,7 @@ public final class AlgorithmsText {
       %s
       gossip takes only rotated, half, or adaptive: as much as its link requires, and then learners are slowed.
 
-      --algorithm class:NAME runs a class of your own (experimental): see docs/extending.md.
+      --algorithm class:NAME or python:FILE.py:CLASS runs your own (experimental): see docs/extending.md.
       """;
 
   private AlgorithmsText() {}

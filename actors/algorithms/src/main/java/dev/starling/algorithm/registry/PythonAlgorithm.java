@@ -1,0 +1,232 @@
+package dev.starling.algorithm.registry;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.starling.algorithm.Optimizer;
+import dev.starling.algorithm.custom.AlgorithmContext;
+import dev.starling.algorithm.custom.AsynchronousAlgorithm;
+import dev.starling.algorithm.custom.GossipAlgorithm;
+import dev.starling.algorithm.custom.SynchronousAlgorithm;
+import dev.starling.params.LayerRange;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+import dev.starling.python.PythonException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One learner's instance of a Python class, of any kind. Only the methods that the class overrides
+ * call Python. Used by the thread that has created it.
+ *
+ * <p>A request is the instance's key, the context's time, loss and message age, and the method's
+ * numbers. Vectors are copied through the {@link PythonSession}. A reply either ends the call, with
+ * the recorded metrics and the result, or asks for a step of the optimizer or for neighbours.
+ */
+final class PythonAlgorithm
+    implements GossipAlgorithm, AsynchronousAlgorithm, SynchronousAlgorithm {
+  private static final byte DONE = 0;
+  private static final byte STEP = 1;
+  private static final byte DRAW = 2;
+  private static final AtomicLong KEYS = new AtomicLong();
+
+  private final long key = KEYS.incrementAndGet();
+  private final PythonClass type;
+  private final AlgorithmContext context;
+
+  /** Null once closed. */
+  private PythonSession session;
+
+  /** The argument of the latest {@link #step}. */
+  private Optimizer optimizer;
+
+  PythonAlgorithm(PythonClass type, AlgorithmContext context) {
+    this.type = type;
+    this.context = context;
+    int parameters = context.layers().stream().mapToInt(LayerRange::length).sum();
+    List<String> fields = new ArrayList<>();
+    Stream.of(key, context.learner(), context.learners(), context.seed(), parameters)
+        .forEach(number -> fields.add(number.toString()));
+    fields.add(
+        context.layers().stream()
+            .map(layer -> Integer.toString(layer.offset() + layer.length()))
+            .collect(Collectors.joining(" ")));
+    type.settings().forEach(each -> fields.add(each.name() + "=" + context.getDouble(each)));
+    session = PythonSession.join(type, parameters);
+    try {
+      call("create", ByteBuffer.wrap(String.join("\0", fields).getBytes(UTF_8)));
+    } catch (RuntimeException failure) {
+      close();
+      throw failure;
+    }
+  }
+
+  @Override
+  public void step(
+      ParameterVector model, ParameterVector gradient, double learningRate, Optimizer local) {
+    if (overrides("step")) {
+      optimizer = local;
+      change(model, gradient, "step", request(8).putDouble(learningRate));
+    } else {
+      local.step(model, gradient, learningRate);
+    }
+  }
+
+  @Override
+  public void onMessage(ParameterVector model, ParameterVector message, int sender, double age) {
+    change(model, message, "on_message", request(12).putInt(sender).putDouble(age));
+  }
+
+  @Override
+  public void onMessage(
+      ParameterVector model, ParameterVector message, int sender, long staleness) {
+    onMessage(model, message, sender, (double) staleness);
+  }
+
+  @Override
+  public void writeMessage(ParameterVector model, ParameterVector message, int peer) {
+    write(model, message, request(4).putInt(peer));
+  }
+
+  @Override
+  public void writeMessage(ParameterVector model, ParameterVector message) {
+    write(model, message, request(0));
+  }
+
+  private void write(ParameterVector model, ParameterVector message, ByteBuffer request) {
+    if (overrides("write_message")) {
+      change(model, null, "write_message", request);
+      message.copyFrom(session.vector(1));
+    } else {
+      message.copyFrom(model);
+    }
+  }
+
+  @Override
+  public void afterUpdate(ParameterVector model, long update) {
+    if (overrides("after_update")) {
+      change(model, null, "after_update", request(8).putLong(update));
+    }
+  }
+
+  @Override
+  public int[] selectPeers(long update) {
+    ByteBuffer result = call("select_peers", request(8).putLong(update));
+    int[] peers = new int[result.remaining() / Integer.BYTES];
+    result.asIntBuffer().get(peers);
+    return peers;
+  }
+
+  @Override
+  public int syncPeriod() {
+    return call("sync_period", request(0)).getInt();
+  }
+
+  @Override
+  public boolean averagesGlobally(long round) {
+    return overrides("averages_globally")
+        && call("averages_globally", request(8).putLong(round)).get() != 0;
+  }
+
+  @Override
+  public void onAverage(ParameterVector model, ParameterVector average) {
+    if (overrides("on_average")) {
+      change(model, average, "on_average", request(0));
+    } else {
+      model.copyFrom(average);
+    }
+  }
+
+  /** Writes a count and that many longs, which only Python can read. */
+  @Override
+  public void save(StateWriter out) {
+    ByteBuffer state = call("save", request(0));
+    out.putInt(state.remaining() / Long.BYTES);
+    while (state.hasRemaining()) {
+      out.putLong(state.getLong());
+    }
+  }
+
+  @Override
+  public void restore(StateReader in) {
+    ByteBuffer request = request(Math.multiplyExact(in.getInt(), Long.BYTES));
+    while (request.hasRemaining()) {
+      request.putLong(in.getLong());
+    }
+    call("restore", request);
+  }
+
+  @Override
+  public void reset() {
+    call("reset", request(0));
+  }
+
+  @Override
+  public void close() {
+    if (session == null) {
+      return;
+    }
+    try {
+      session.worker().call("remove", Long.toString(key));
+    } catch (PythonException reportedBefore) {
+      // The constructor has failed or the worker has ended, so there is no instance.
+    }
+    session.leave();
+    session = null;
+  }
+
+  private boolean overrides(String method) {
+    return type.methods().contains(method);
+  }
+
+  /** Returns a request with room for {@code bytes} of arguments. */
+  private ByteBuffer request(int bytes) {
+    return ByteBuffer.allocate(32 + bytes)
+        .putLong(key)
+        .putDouble(context.seconds())
+        .putDouble(context.loss())
+        .putDouble(context.messageAge());
+  }
+
+  /** Calls a method that may change the model, and reads {@code operand} unless that is null. */
+  private void change(
+      ParameterVector model, ParameterVector operand, String method, ByteBuffer request) {
+    session.vector(0).copyFrom(model);
+    if (operand != null) {
+      session.vector(1).copyFrom(operand);
+    }
+    call(method, request);
+    model.copyFrom(session.vector(0));
+  }
+
+  @SuppressWarnings("ByteBufferBackingArray") // Every request fills an array of its own.
+  private ByteBuffer call(String method, ByteBuffer request) {
+    ByteBuffer reply = ByteBuffer.wrap(session.worker().call(method, request.array()));
+    for (byte kind = reply.get(); kind != DONE; kind = reply.get()) {
+      reply = ByteBuffer.wrap(session.worker().call("answer", answer(kind, reply)));
+    }
+    for (int records = reply.getInt(); records > 0; records--) {
+      context.record(type.metrics().get(reply.getInt()), reply.getDouble());
+    }
+    return reply;
+  }
+
+  private byte[] answer(byte kind, ByteBuffer question) {
+    if (kind == STEP) {
+      optimizer.step(
+          session.vector(question.get()), session.vector(question.get()), question.getDouble());
+      return new byte[0];
+    }
+    int[] peers =
+        kind == DRAW
+            ? context.randomNeighbours(question.getInt(), question.getLong())
+            : context.neighbours();
+    ByteBuffer answer = ByteBuffer.allocate(peers.length * Integer.BYTES);
+    answer.asIntBuffer().put(peers);
+    return answer.array();
+  }
+}

@@ -1,0 +1,189 @@
+"""The base classes of a user's algorithm. They mirror the Java package `dev.starling.algorithm.custom`."""
+from __future__ import annotations
+
+import math
+from abc import ABC, abstractmethod
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any, Callable, Iterable, Mapping, Protocol
+
+if TYPE_CHECKING:
+    from numpy import ndarray
+
+
+class Setting:
+    """Declares a hyperparameter of an algorithm, as an attribute of its class.
+
+    `mixing_weight = Setting(0.5)` becomes the key `algorithm.mixing-weight`, and `self.mixing_weight` is its value.
+
+    Args:
+        default: an int for a setting that takes only integers, and otherwise a float.
+        interval: the valid values, such as `"(0, 1]"`.
+        help: a sentence for `starling algorithms`.
+    """
+
+    def __init__(self, default: float, interval: str = "(-inf, inf)", help: str = "") -> None:
+        if isinstance(default, bool) or not isinstance(default, (int, float)) or not math.isfinite(default):
+            raise TypeError(f"the default of a Setting must be an int or a finite float, was {default!r}")
+        self.default, self.interval, self.help = default, interval, help
+
+    def __get__(self, algorithm: Algorithm | None, owner: type) -> Any:
+        return self if algorithm is None else algorithm.context._settings[self]
+
+
+class Metric:
+    """Declares a quantity that an algorithm records, as an attribute of its class.
+
+    `message_age = Metric("age")` lets an experiment measure `message-age`. The result is the mean of the values that
+    all learners record after the burn-in.
+
+    Args:
+        title: the label of an axis, with the unit.
+    """
+
+    def __init__(self, title: str) -> None:
+        self.title = title
+
+
+class Optimizer(Protocol):
+    def step(self, model: ndarray, gradient: ndarray, learning_rate: float) -> None: ...
+
+
+@dataclass(eq=False)
+class AlgorithmContext:
+    """The run as one learner's algorithm sees it, in `self.context`.
+
+    Attributes:
+        learner, learners: this learner's number from 0, and the number of learners.
+        seed: the run's seed, which all learners share. Derive all randomness from it, as in
+            `numpy.random.default_rng([context.seed, context.learner])`.
+        parameters: the length of the model.
+        layers: a slice of the model for each layer.
+        loss: the loss of the latest mini-batch; NaN before the first.
+        seconds: the time since the run began, which in a simulation is virtual.
+        message_age: in `on_message`, the updates per learner by which this model is ahead of the message; else NaN.
+    """
+
+    learner: int
+    learners: int
+    seed: int
+    parameters: int
+    layers: list[slice] = field(repr=False)
+    _settings: Mapping[Setting, float] = field(repr=False)
+    _neighbours: Callable[[], list[int]] = field(repr=False)
+    _draw: Callable[[int, int], list[int]] = field(repr=False)
+    _record: Callable[[Metric, float], None] = field(repr=False)
+    loss: float = math.nan
+    seconds: float = 0.0
+    message_age: float = math.nan
+
+    def neighbours(self) -> list[int]:
+        """Returns this learner's neighbours in the run's topology."""
+        return self._neighbours()
+
+    def random_neighbours(self, count: int, update: int) -> list[int]:
+        """Draws up to `count` distinct neighbours. The result depends only on the seed, the learner and `update`."""
+        if count < 0:
+            raise ValueError(f"cannot draw {count} neighbours")
+        return self._draw(min(count, self.learners), update)
+
+    def new_vector(self) -> ndarray:
+        """Returns float32 zeros as long as the model."""
+        import numpy
+        return numpy.zeros(self.parameters, numpy.float32)
+
+    def record(self, metric: Metric, value: float) -> None:
+        """Records one value of a metric of the class. Only experiments keep the values, and they skip NaN."""
+        self._record(metric, float(value))
+
+
+class Algorithm(ABC):
+    """The methods that the three kinds of algorithm share; subclass one of those.
+
+    Every learner has its own instance, whose constructor takes the `AlgorithmContext`. Models, messages and gradients
+    are flat float32 arrays. Change them in place, and copy any that you keep beyond the call.
+    """
+
+    context: AlgorithmContext
+
+    def __init__(self, context: AlgorithmContext) -> None:
+        self.context = context
+
+    def step(self, model: ndarray, gradient: ndarray, learning_rate: float, optimizer: Optimizer) -> None:
+        """Applies a mini-batch's gradient. The default is `optimizer.step(model, gradient, learning_rate)`."""
+        optimizer.step(model, gradient, learning_rate)
+
+    def save(self) -> Any:
+        """Returns the state for a checkpoint or a move. The default is a dict of the instance's attributes.
+
+        The state may hold numbers, text, the built-in containers and those of `collections`, arrays, tensors and
+        random generators. Other objects are refused, because loading them would run code.
+        """
+        return {name: value for name, value in vars(self).items() if value is not self.context}
+
+    def restore(self, state: Any) -> None:
+        """Takes what `save` has returned."""
+        vars(self).update(state)
+
+    def reset(self) -> None:
+        """Runs when the learner starts again from its peers' models. The default runs the constructor again."""
+        context = self.context
+        vars(self).clear()
+        self.context = context
+        type(self).__init__(self, context)
+
+
+class GossipAlgorithm(Algorithm):
+    """An algorithm that sends at random times to one random neighbour, as often as the staleness target requires.
+
+    A message may be lost or late. It is never delivered twice, in part, or after a newer one from the same sender.
+    """
+
+    @abstractmethod
+    def on_message(self, model: ndarray, message: ndarray, sender: int, age: float) -> None:
+        """Mixes a message into the model. `age` is the context's `message_age`."""
+
+    def write_message(self, model: ndarray, message: ndarray, peer: int) -> None:
+        """Changes the message for a peer, which begins as a copy of the model. May change the model too."""
+
+    def after_update(self, model: ndarray, update: int) -> None:
+        """Runs after each update, which count from 1. May change the model."""
+
+
+class AsynchronousAlgorithm(Algorithm):
+    """An algorithm that sends after each update, and waits for no peer. Messages may be lost or late."""
+
+    @abstractmethod
+    def select_peers(self, update: int) -> Iterable[int]:
+        """Returns the neighbours that get a message after an update."""
+
+    @abstractmethod
+    def on_message(self, model: ndarray, message: ndarray, sender: int, staleness: int) -> None:
+        """Mixes a message into the model. `staleness` counts the sender's later updates that are known here."""
+
+    def write_message(self, model: ndarray, message: ndarray, peer: int) -> None:
+        """Changes the message for a peer when it leaves, as in a `GossipAlgorithm`."""
+
+    def after_update(self, model: ndarray, update: int) -> None:
+        """Runs after each update, before `select_peers`. May change the model."""
+
+
+class SynchronousAlgorithm(Algorithm):
+    """An algorithm in rounds: a learner writes a message, and waits for the weighted average with its neighbours'.
+
+    With no method overridden, this is decentralized SGD.
+    """
+
+    def sync_period(self) -> int:
+        """Returns the updates between two averages: constant, and equal on all learners. The default is 1."""
+        return 1
+
+    def averages_globally(self, round: int) -> bool:
+        """Returns whether an average, counted from 0, is over all learners. They must all give the same answer."""
+        return False
+
+    def write_message(self, model: ndarray, message: ndarray) -> None:
+        """Changes the vector to be averaged, which begins as a copy of the model. The model is read-only."""
+
+    def on_average(self, model: ndarray, average: ndarray) -> None:
+        """Applies the average to the model. The default is `model[:] = average`."""
+        model[:] = average
