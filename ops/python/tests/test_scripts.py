@@ -269,3 +269,25 @@ def test_an_experiment_of_keywords_on_a_dataframe_resumes_with_more_seeds():
     assert len(first) == 2 and len(results.rows) == 4
     assert list(results.summary.arm) == ["NA", "two"] == list(results.curves.arm.unique())
     assert results.directory == Path("runs/mine").absolute() and len(list(Path("runs").glob("data-*"))) == 1
+
+
+def test_an_experiment_resumes_with_the_same_python_code_and_refuses_other_code():
+    torch = pytest.importorskip("torch")
+    Path("net.py").write_text("import sizes, torch\ndef make(): return torch.nn.Linear(64, 10, bias=sizes.BIAS)")
+    Path("sizes.py").write_text("BIAS = True")
+
+    def rows(out, model, seeds):
+        return starling.experiment(data="digits", model=model, out=out, seeds=seeds, claim="c", refuted_by="r", jobs=1,
+                                   engine="learners", measure=["worst-loss"],
+                                   sweep={"run": {"learners": 2, "updates": 2}}).rows
+
+    rows("file", "python:net.py:make", 1)
+    Path("unused.py").touch()
+    assert len(rows("file", "python:net.py:make", 2)) == 2
+    Path("sizes.py").write_text("BIAS = False")
+    with pytest.raises(starling.StarlingError, match="net.py:make has changed since the experiment"):
+        rows("file", "python:net.py:make", 2)
+
+    rows("object", lambda: torch.nn.Linear(64, 10), 1)
+    with pytest.raises(starling.StarlingError, match="other settings or code"):
+        rows("object", lambda: torch.nn.Linear(64, 10, bias=False), 1)
