@@ -3,6 +3,12 @@ package dev.starling.python;
 /** An exception in Python, with its traceback as the message, or the end of a worker process. */
 public final class PythonException extends RuntimeException {
   PythonException(String message, Throwable cause) {
-    super(message, cause);
+    // Java's frames would only bury Python's.
+    super(message, cause, true, false);
+  }
+
+  @Override
+  public String toString() {
+    return getMessage();
   }
 }

@@ -1,5 +1,7 @@
 package dev.starling.ops.options;
 
+import dev.starling.model.TorchSpec;
+import dev.starling.python.PythonCode;
 import dev.starling.config.DataDownload;
 import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
@@ -211,6 +213,9 @@ public final class TrainOptions {
     if (!dryRun && !given.getOrDefault(TrainKeyOption.OUT, "").isBlank()) {
       // Analyzing the data may take minutes, and the run claims its directory only afterwards.
       RunDirectory.requireFresh(Path.of(given.get(TrainKeyOption.OUT)));
+    }
+    if (!dryRun && PythonCode.isNamedBy(given.getOrDefault(TrainKeyOption.MODEL, ""))) {
+      TorchSpec.prepare();
     }
     RunConfig config;
     RunDescription run;

@@ -13,7 +13,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 /**
- * An error as reported to the user: one line and an exit code, never a stack trace.
+ * An error as reported to the user: one line and an exit code, never a Java stack trace. The
+ * traceback of a user's Python code keeps its lines.
  *
  * @param line the message, without a line terminator
  */
@@ -39,10 +40,6 @@ public record Failure(ExitCode code, String line) {
     if (fault instanceof LinkageError) {
       return new Failure(
           ExitCode.ENVIRONMENT, oneLine("this installation cannot be used here: " + fault));
-    }
-    if (fault instanceof PythonException) {
-      // The lines of a traceback stay apart.
-      return new Failure(ExitCode.FAILED, fault.getMessage());
     }
     ExitCode code = code(fault);
     String message = fault.getMessage();
@@ -104,10 +101,15 @@ public record Failure(ExitCode code, String line) {
         || fault instanceof IOException) {
       return ExitCode.ENVIRONMENT;
     }
+    if (fault instanceof PythonException) {
+      return ExitCode.FAILED;
+    }
     return fault instanceof RunFailedException failed ? failed.code() : null;
   }
 
   private static String oneLine(String text) {
-    return text.strip().replaceAll("\\s*\\R\\s*", "; ");
+    // A traceback that has come from a node is only text.
+    boolean hasTraceback = text.contains("  File \"");
+    return hasTraceback ? text.strip() : text.strip().replaceAll("\\s*\\R\\s*", "; ");
   }
 }
