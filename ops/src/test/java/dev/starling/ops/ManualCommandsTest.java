@@ -137,6 +137,7 @@ class ManualCommandsTest {
       }
     }
     words.replaceAll(word -> word.startsWith("dl4j:") ? "mlp:4" : word);
+    words.replaceAll(word -> word.equals("python:net.py:make") ? "mlp:4" : word);
     return words;
   }
 

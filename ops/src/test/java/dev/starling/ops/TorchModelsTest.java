@@ -1,0 +1,260 @@
+package dev.starling.ops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.python.PythonWorker;
+import dev.starling.random.RandomStream;
+import dev.starling.saved.SavedModel;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Trains the modules of {@code torch_models.py}. The commands share this JVM and its workers. */
+@Tag("system")
+@Tag("concurrent")
+class TorchModelsTest {
+  private static final String QUICK = "--no-baselines --quiet --set output.report=false";
+
+  @TempDir private Path folder;
+  private Path code;
+  private Path table;
+
+  @BeforeAll
+  static void chooseInterpreter() {
+    assumeFalse(Pytest.CURRENT.isEmpty(), "STARLING_TEST_PYTHON is not set");
+    System.setProperty(PythonWorker.PROPERTY, Pytest.CURRENT);
+  }
+
+  @AfterAll
+  static void forgetInterpreter() {
+    System.clearProperty(PythonWorker.PROPERTY);
+  }
+
+  /** The class is the sign of the first of 16 features. */
+  @BeforeEach
+  void writeFiles() throws IOException {
+    code = folder.resolve("torch_models.py");
+    try (InputStream source = getClass().getResourceAsStream("torch_models.py")) {
+      Files.copy(source, code);
+    }
+    RandomStream random = RandomStream.restored(1);
+    StringBuilder rows = new StringBuilder("a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,y\n");
+    for (int row = 0; row < 400; row++) {
+      rows.append((row % 2 - 0.5) * (1 + random.nextDouble()));
+      for (int column = 1; column < 16; column++) {
+        rows.append(',').append(random.nextDouble() - 0.5);
+      }
+      rows.append(',').append(row % 2).append('\n');
+    }
+    table = Files.writeString(folder.resolve("rows.csv"), rows);
+  }
+
+  @Test
+  void shouldRepeatItsBitsAndExportAStateDictThatPredictsTheSame() throws Exception {
+    String options = "--learners 3 --updates 40 --optimizer adam --lr 0.01";
+    ok(training("simulate", "Everything", "first", options));
+    ok(training("simulate", "Everything", "second", options));
+
+    assertThat(theta("second")).isEqualTo(theta("first"));
+    assertThat(evaluate("first", "Everything").at("/accuracy").asDouble()).isGreaterThan(0.9);
+    Process plain =
+        new ProcessBuilder(Pytest.CURRENT, "" + code, folder + "/first/model.pt", "" + table)
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    String[] expected = plain.inputReader().readLine().split(" ", -1);
+    List<String> predicted =
+        ok("predict %s/first %s --model %s".formatted(folder, table, model("Everything")))
+            .out()
+            .lines()
+            .toList();
+    assertThat(expected).hasSize(400);
+    for (int row = 0; row < expected.length; row++) {
+      String line = predicted.get(row + 1);
+      assertThat(Double.parseDouble(line.substring(line.lastIndexOf(',') + 1)))
+          .isCloseTo(Double.parseDouble(expected[row]), within(1e-4));
+    }
+  }
+
+  /** The module itself asserts that its frozen parameters and its constants never change. */
+  @ParameterizedTest
+  @ValueSource(strings = {"gossip", "primal-gossip", "dsgd", "gradient-tracking", "exchange"})
+  void shouldTrainUnderEachKindOfAlgorithm(String algorithm) throws IOException {
+    String options = "--learners 3 --updates 30 --lr 0.1 --set steps.weight-decay=0.01";
+    ok(training("simulate", "Everything", "run", options + " --algorithm " + algorithm));
+
+    assertThat(evaluate("run", "Everything").at("/accuracy").asDouble()).isGreaterThan(0.9);
+  }
+
+  /** The device cpu:0 takes the path of any other device. */
+  @ParameterizedTest
+  @ValueSource(strings = {"Shadowed", "Shadowed?device=cpu:0"})
+  void shouldFollowTorchsSgdWithOneLearner(String name) {
+    ok(
+        training(
+            "simulate",
+            name,
+            "run",
+            "--learners 1 --algorithm gossip --updates 100 --lr 0.05 --step-schedule constant"
+                + " --set steps.momentum=0.9 --set steps.weight-decay=0.01 --set run.keep-best=off"));
+
+    assertThat(theta("run"))
+        .containsExactly(SavedModel.readTheta(folder.resolve("shadow.npy")), within(1e-5f));
+  }
+
+  @Test
+  void shouldTakeOneLogitWithClassWeights() throws IOException {
+    ok(training("simulate", "one_logit", "run", "--updates 60 --lr 0.5 --class-weights balanced"));
+
+    assertThat(evaluate("run", "one_logit").at("/accuracy").asDouble()).isGreaterThan(0.9);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"small", "small?loss=absolute"})
+  void shouldFitARegression(String name) throws IOException {
+    ok(training("simulate", name, "run", "--updates 200 --lr 0.1 --learners 2 --task regression"));
+
+    assertThat(evaluate("run", name).at("/r2").asDouble()).isGreaterThan(0.8);
+  }
+
+  @Test
+  void shouldStartEveryRunFromTheWeightsOfAnInstance() {
+    ok(training("simulate", "instance", "first", "--updates 10 --learners 2"));
+    ok(training("simulate", "instance", "second", "--updates 10 --learners 2"));
+
+    assertThat(theta("second")).isEqualTo(theta("first"));
+  }
+
+  @Test
+  void shouldRunStoredCodeOnlyIfTheUserNamesOrTrustsIt() throws IOException {
+    ok(training("simulate", "small", "run", "--updates 10 --learners 2"));
+    Path run = folder.resolve("run");
+    // A changed file is run again, and notes that.
+    Files.writeString(code, Files.readString(code) + "\n");
+    Files.delete(folder.resolve("imported"));
+    String again = " --updates 5 %s --out %s/again".formatted(QUICK, folder);
+    List<String> commands =
+        List.of(
+            "predict %s %s".formatted(run, table),
+            "evaluate " + run,
+            "replay " + run,
+            "simulate --from %s --data %s%s1".formatted(run, table, again),
+            "simulate --config %s/config.conf%s2".formatted(run, again));
+
+    for (String command : commands) {
+      assertThat(starling(command).err()).as(command).contains("names Python code", "--trust-code");
+    }
+    assertThat(folder.resolve("imported")).doesNotExist();
+    commands.forEach(command -> ok(command + " --trust-code"));
+    assertThat(folder.resolve("imported")).exists();
+
+    Files.move(code, folder.resolve("moved.py"));
+    code = folder.resolve("moved.py");
+    ok(training("simulate", "small", "continued", "--updates 5 --from " + run));
+    ok("evaluate %s --model %s".formatted(run, model("small")));
+    assertThat(starling("evaluate %s --model %s".formatted(run, model("wider"))).err())
+        .contains("0.weight[9,16]", "the saved model has 0.weight[8,16]");
+    Files.delete(run.resolve("model.json"));
+    assertThat(starling("evaluate " + run).err()).contains("names Python code");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"simulate", "train"})
+  void shouldReportTheTracebackOfAnExceptionAfterAPrint(String command) {
+    Capture run = starling(training(command, "Failing", "run", "--updates 50 --learners 2"));
+
+    assertThat(run.exit()).isEqualTo(ExitCode.FAILED);
+    assertThat(run.err())
+        .contains("\n  File \"" + code + "\"", "in fail\n")
+        .endsWith("\nValueError: no fifth batch\n");
+  }
+
+  @Test
+  void shouldEndARunWhoseWorkerDiesAndLeavesAChild() {
+    Capture run = starling(training("train", "Dying", "run", "--updates 50 --learners 1"));
+
+    assertThat(run.exit()).isEqualTo(ExitCode.FAILED);
+    assertThat(run.err()).contains("Python worker", "exit code 137");
+  }
+
+  @Test
+  void shouldLeaveNoProcessAfterItsJvmIsKilled() throws Exception {
+    Installation starling = Installation.ofBuild(folder);
+    List<String> command = new ArrayList<>(List.of(starling.command().toString()));
+    command.addAll(List.of(training("simulate", "Orphaned", "run", "--updates 50").split(" ", -1)));
+
+    assertThat(starling.run(Map.of(PythonWorker.VARIABLE, Pytest.CURRENT), 120, command).code())
+        .isEqualTo(137);
+
+    for (String pid : Files.readString(folder.resolve("pids")).split(" ", -1)) {
+      // A container's first process may never reap an orphan, whose command line is then empty.
+      ProcessHandle.of(Long.parseLong(pid))
+          .map(left -> left.onExit().completeOnTimeout(left, 5, TimeUnit.SECONDS).join())
+          .ifPresent(left -> assertThat(left.info().commandLine()).isEmpty());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "absent|does not define 'absent'",
+        "HERE|must be a torch.nn.Module or a function that makes one",
+        "three_outputs|must return a tensor of the shape [32, 2] for 2 classes",
+        "small?shape=3x5|shape=3x5 does not fit the 16 features",
+        "small?lose=x|unknown option 'lose=x'",
+        "|must name a Python file and a function or class in it"
+      })
+  void shouldSayWhatIsWrongWithTheCode(String name, String message) {
+    Capture run =
+        starling(training("simulate", name == null ? "" : name, "run", "--learners 2 --batch 32"));
+
+    assertThat(run.err()).contains(message).doesNotContain("Traceback", "unexpected");
+  }
+
+  private String model(String name) {
+    return "python:" + code + ":" + name;
+  }
+
+  private String training(String command, String name, String out, String options) {
+    return "%s --model %s --data %s?scale=none --out %s %s %s"
+        .formatted(command, model(name), table, folder.resolve(out), QUICK, options);
+  }
+
+  private JsonNode evaluate(String run, String name) throws IOException {
+    String command = "evaluate %s --format json --model %s";
+    return new JsonMapper().readTree(ok(command.formatted(folder.resolve(run), model(name))).out());
+  }
+
+  private float[] theta(String run) {
+    return SavedModel.read(folder.resolve(run)).theta();
+  }
+
+  private static Capture starling(String command) {
+    return Capture.of(command.split(" ", -1));
+  }
+
+  private static Capture ok(String command) {
+    Capture run = starling(command);
+    assertThat(run.exit()).as("%s: %s", command, run.err()).isEqualTo(ExitCode.OK);
+    return run;
+  }
+}
