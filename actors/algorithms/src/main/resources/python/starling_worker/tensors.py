@@ -65,6 +65,8 @@ class ModuleTensors:
             dtype = torch.float32 if values.is_floating_point() else values.dtype
             # Assigning to data keeps the tensor's identity, and so its ties and its own version counter.
             tensor.data = views[id(tensor)] if id(tensor) in views else values.to(device or "cpu", dtype, copy=True)
+        self._variances = [views[id(tensor)] for name, tensor in self._named.items()
+                           if name.rpartition(".")[2] == "running_var"]
         slopes = self._views(gradient)
         self._slopes = [(tensor, slopes[name]) for name, tensor in self._trained.items()]
 
@@ -94,6 +96,9 @@ class ModuleTensors:
             buffers[key] = tensor
         if self._theta is not self._shared:
             self._theta.copy_(self._shared)
+        # An algorithm that extrapolates can carry a falling variance below 0, whose root would make every output NaN.
+        for variance in self._variances:
+            variance.abs_()
 
     def clear_gradients(self) -> None:
         for tensor in self._trained.values():
