@@ -115,7 +115,7 @@ class TorchModelsTest {
             "run",
             "--learners 1 --algorithm gossip --updates 100 --lr 0.05 --step-schedule constant"
                 + " --optimizer momentum --set steps.momentum=0.9 --set steps.weight-decay=0.01"
- + " --set run.keep-best=off"));
+                + " --set run.keep-best=off"));
 
     assertThat(theta("run"))
         .containsExactly(SavedModel.readTheta(folder.resolve("shadow.npy")), within(1e-5f));

@@ -1,12 +1,11 @@
 package dev.starling.ops.options;
 
-import dev.starling.model.TorchSpec;
-import dev.starling.python.PythonCode;
 import dev.starling.config.DataDownload;
 import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.config.Sharding;
 import dev.starling.config.SiteConfig;
+import dev.starling.model.TorchSpec;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.resume.DetachedRun;
 import dev.starling.ops.resume.EarlierRun;
@@ -22,6 +21,7 @@ import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.LoadingLines;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.ops.terminal.ShellWord;
+import dev.starling.python.PythonCode;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
