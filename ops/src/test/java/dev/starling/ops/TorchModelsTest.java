@@ -11,7 +11,6 @@ import dev.starling.python.PythonWorker;
 import dev.starling.random.RandomStream;
 import dev.starling.saved.SavedModel;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,9 +52,7 @@ class TorchModelsTest {
   @BeforeEach
   void writeFiles() throws IOException {
     code = folder.resolve("torch_models.py");
-    try (InputStream source = getClass().getResourceAsStream("torch_models.py")) {
-      Files.copy(source, code);
-    }
+    Files.copy(Path.of("python/tests/torch_models.py"), code);
     RandomStream random = RandomStream.restored(1);
     StringBuilder rows = new StringBuilder("a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,y\n");
     for (int row = 0; row < 400; row++) {

@@ -7,7 +7,9 @@ public final class PythonException extends RuntimeException {
     super(message, cause, true, false);
   }
 
+  /** Omits the class name, because errors of nodes and lanes reach the user in this form. */
   @Override
+  @SuppressWarnings("OverrideThrowableToString")
   public String toString() {
     return getMessage();
   }

@@ -63,7 +63,7 @@ instance = small(16, 2).double()
 
 
 class Shadowed(nn.Module):
-    """Trains a copy of itself with torch.optim.SGD on the batches that it gets. The first feature's sign is the class."""
+    """Trains a copy of itself on its batches, with torch.optim.SGD. The first feature's sign is the class."""
 
     def __init__(self):
         super().__init__()
