@@ -570,6 +570,7 @@
               <OPENBLAS_NUM_THREADS>1</OPENBLAS_NUM_THREADS>
               <!-- The token of the tests and their child processes stays out of the home directory. -->
               <XDG_CONFIG_HOME>${project.build.directory}/test-config</XDG_CONFIG_HOME>
+              <XDG_STATE_HOME>${project.build.directory}/test-state</XDG_STATE_HOME>
             </environmentVariables>
             <excludedEnvironmentVariables>STARLING_TOKEN,STARLING_TOKEN_FILE</excludedEnvironmentVariables>
             <trimStackTrace>false</trimStackTrace>

@@ -19,10 +19,10 @@ from ._join import join
 from ._member import Member
 from ._results import Experiment, Model, Run
 from ._sampler import GossipSampler
-from ._scripts import experiment, local, simulate, train
+from ._scripts import experiment, fetch, local, simulate, train
 
-__all__ = ["Experiment", "GossipSampler", "Member", "Model", "Run", "StarlingError", "experiment", "join", "local",
-           "simulate", "train"]
+__all__ = ["Experiment", "GossipSampler", "Member", "Model", "Run", "StarlingError", "experiment", "fetch", "join",
+           "local", "simulate", "train"]
 __all__ += ["Algorithm", "AlgorithmContext", "AsynchronousAlgorithm", "GossipAlgorithm", "Metric", "Setting",
             "SynchronousAlgorithm"]
 

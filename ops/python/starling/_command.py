@@ -20,7 +20,8 @@ PREFIX = "starling: "
 KEPT_LINES = 200
 LINES_OF_A_CRASH = 10
 # The last line of a command that has written a directory.
-DIRECTORY = re.compile(r"results {2,}(.+?)(?:, and runs/\S+ at each site)?|(?:combined )?report: (.+)/[^/]+\.html")
+DIRECTORY = re.compile(r"(?:results|directory) {2,}(.+?)(?:, and runs/\S+ at each site)?"
+                       r"|(?:combined )?report: (.+)/[^/]+\.html")
 # In its own process group, the command does not notice that the terminal closes or that Python is killed. A subshell
 # therefore sends it a hang-up when Python's end of the pipe closes.
 HANG_UP_WITH_PARENT = 'exec 3<&0 </dev/null; (read -r _ <&3; kill -s HUP 0) >/dev/null 2>&1 & exec "$@" 3<&-'

@@ -17,7 +17,7 @@ FILE = "labels.parquet"
 
 def save_labels(data: Any, directory: Path) -> None:
     """Saves the distinct labels beside a classifier that was trained on a DataFrame or on a Parquet file."""
-    if not all((directory / name).exists() for name in ("model.json", "summary.json")):
+    if not (directory / "model.json").exists() or not (is_frame(data) or (directory / "summary.json").exists()):
         return
     target = json.loads((directory / "model.json").read_text(encoding="utf-8"))["target"]
     if not target.get("classes") or (directory / FILE).exists():

@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import zipfile
 from functools import cached_property
 from pathlib import Path
@@ -151,6 +152,12 @@ class Run(_Results):
     def __init__(self, directory: str | os.PathLike[str] | None, trust_code: bool = False) -> None:
         super().__init__(directory)
         self._trusts_code = trust_code
+
+    @property
+    def id(self) -> str:
+        """The id by which `starling.fetch` and `starling stop` name a run on a cluster."""
+        note = self._file("resume.conf").read_text(encoding="utf-8")
+        return json.loads(re.findall(r"^id = (.*)$", note, re.MULTILINE)[0])
 
     @cached_property
     def summary(self) -> dict[str, Any]:

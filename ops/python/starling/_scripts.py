@@ -1,4 +1,4 @@
-"""The commands `train`, `local`, `simulate` and `experiment` as functions."""
+"""The commands `train`, `fetch`, `local`, `simulate` and `experiment` as functions."""
 from __future__ import annotations
 
 import os
@@ -45,6 +45,22 @@ def train(data: Any = None, **options: Any) -> Run:
         TypeError, ValueError: for a wrong argument, which the message names.
     """
     return _run("train", {"data": data, **options})
+
+
+def fetch(run: Run | str, **options: Any) -> Run:
+    """Runs [`starling fetch`](commands.md#starling-fetch), which waits for a run on a cluster and gets its results.
+
+    Args:
+        run: what `starling.train(..., cluster=..., detach=True)` has returned, whose directory gets the results. Or a
+            run's id, on any machine.
+        options: the command's options, such as `cluster="10.0.0.1"`.
+    """
+    _require_command("fetch")
+    if isinstance(run, Run):
+        options = {"out": run.directory, "trust_code": run._trusts_code, **options}
+    words = [*arguments(options, _data_folder(options)), "--", run.id if isinstance(run, Run) else run]
+    directory = run_command("fetch", words, lambda results: save_labels(None, results))
+    return Run(directory, trust_code=bool(options.get("trust_code")))
 
 
 def local(data: Any = None, **options: Any) -> Run:
@@ -117,7 +133,7 @@ def _run(command: str, options: Mapping[str, Any]) -> Run:
             save_labels(objects.arguments.get("data"), directory)
 
     directory = run_command(command, arguments(objects.arguments, folder, untimed(saved)), on_results)
-    return Run(directory, trust_code=objects.has_model or bool(options.get("trust_code")))
+    return Run(directory, trust_code=objects.has_model or bool(options.get("trust_code") or options.get("detach")))
 
 
 def _require_command(command: str) -> None:

@@ -140,6 +140,17 @@ def test_the_directory_of_a_run_among_sites_is_that_of_the_submitter(launcher):
     assert starling.train(sites=True).directory == Path("runs/a, b").absolute()
 
 
+def test_a_detached_run_is_fetched_into_its_directory_and_an_id_anywhere(launcher):
+    launcher("""mkdir -p mine; echo 'id = "run-1"' > mine/resume.conf; echo 'directory   mine'; echo run-1""")
+
+    run = starling.train(cluster="n1", detach=True)
+    assert run.id == "run-1"
+    starling.fetch(run, cluster="n1")
+    assert words() == ["fetch", f"--out={run.directory}", "--trust-code", "--cluster=n1", "--", "run-1"]
+    starling.fetch("run-1", cluster="n1")
+    assert words() == ["fetch", "--cluster=n1", "--", "run-1"]
+
+
 @pytest.mark.parametrize("hang_up", [signal.SIG_DFL, signal.SIG_IGN], ids=["terminal", "nohup"])
 def test_the_command_ends_when_python_is_killed(launcher, hang_up):
     launcher("echo $$; exec sleep 600")

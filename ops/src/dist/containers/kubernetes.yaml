@@ -100,7 +100,7 @@ spec:
             - {name: home, mountPath: /var/lib/starling}
             - {name: tmp, mountPath: /tmp}
       volumes:
-        # Run directories, caches and the unpacked native libraries. Deleted with the pod.
+        # Unfetched results, caches and the unpacked native libraries. Deleted with the pod, unless you claim a volume.
         - name: home
           emptyDir: {}
         - name: tmp

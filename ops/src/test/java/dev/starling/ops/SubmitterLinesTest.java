@@ -73,9 +73,9 @@ class SubmitterLinesTest {
       other.submit(endless.describe("other"), first::complete);
       assertThat(first.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).isLast()).isFalse();
 
-      Capture refused = train("refused", "");
+      Capture refused = train("refused", " --no-wait");
 
-      assertThat(refused.err()).contains("the run cannot start");
+      assertThat(refused.err()).contains("the run cannot start: run other of ");
       assertThat(refused.out()).contains("training samples").doesNotContain("reattach");
       other.endRun("other");
     }

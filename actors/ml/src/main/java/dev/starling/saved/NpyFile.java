@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -47,17 +48,21 @@ public final class NpyFile {
    * @throws UncheckedIOException if the file cannot be written
    */
   public static void write(Path file, FloatBuffer values) {
-    FloatBuffer source = values.duplicate();
-    try (OutputStream out = Files.newOutputStream(file)) {
-      out.write(header(source.remaining()));
-      int chunkBytes = (int) Math.min(CHUNK_BYTES, (long) source.remaining() * Float.BYTES);
-      ByteBuffer chunk = ByteBuffer.allocate(chunkBytes).order(ByteOrder.LITTLE_ENDIAN);
-      while (source.hasRemaining()) {
-        int count = Math.min(source.remaining(), CHUNK_BYTES / Float.BYTES);
+    write(file, values.remaining(), index -> values.get(values.position() + index));
+  }
 
-        chunk.asFloatBuffer().put(source.slice().limit(count));
-        source.position(source.position() + count);
-        out.write(chunk.array(), 0, count * Float.BYTES);
+  /** Writes {@code length} values by their index, with one chunk of them on the heap at a time. */
+  public static void write(Path file, int length, IntToDoubleFunction values) {
+    try (OutputStream out = Files.newOutputStream(file)) {
+      out.write(header(length));
+      int chunkBytes = (int) Math.min(CHUNK_BYTES, (long) length * Float.BYTES);
+      ByteBuffer chunk = ByteBuffer.allocate(chunkBytes).order(ByteOrder.LITTLE_ENDIAN);
+      for (int next = 0; next < length; ) {
+        chunk.clear();
+        while (next < length && chunk.hasRemaining()) {
+          chunk.putFloat((float) values.applyAsDouble(next++));
+        }
+        out.write(chunk.array(), 0, chunk.position());
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file + ": " + IoErrors.reason(e), e);

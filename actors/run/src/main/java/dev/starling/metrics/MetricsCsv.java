@@ -76,6 +76,10 @@ public final class MetricsCsv implements AutoCloseable {
     }
   }
 
+  public Path file() {
+    return file;
+  }
+
   /** Appends one row and flushes it to the file. */
   public void append(MetricsRow row) {
     String separator = "";
@@ -120,6 +124,11 @@ public final class MetricsCsv implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + file + ": " + IoErrors.reason(e), e);
     }
+    return parse(file, text);
+  }
+
+  /** Parses the text of a file, as {@link #read} does. */
+  public static List<MetricsRow> parse(Path file, String text) {
     List<String> lines = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
     if (lines.isEmpty()) {
       throw new IllegalArgumentException(file + " is empty: it has no header line");

@@ -1,6 +1,7 @@
 package dev.starling.cluster.client;
 
 import akka.actor.ActorSelection;
+import akka.actor.Cancellable;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
@@ -8,6 +9,7 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.Patterns;
+import akka.serialization.SerializationExtension;
 import com.typesafe.config.Config;
 import dev.starling.cluster.Futures;
 import dev.starling.cluster.HostPort;
@@ -22,11 +24,13 @@ import dev.starling.cluster.membership.NodeIdentity;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.LinksRead;
+import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunPart;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.cluster.messages.StoredOutcome;
 import dev.starling.cluster.tls.TlsCredential;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.measure.LinkGathering;
@@ -48,6 +52,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -77,19 +82,31 @@ public final class ClusterClient implements AutoCloseable {
   /** Times the gate's timeout, longer than the cluster takes to remove a lost node. */
   private static final int MAX_STATUS_TRIES = 12;
 
+  /**
+   * The interval at which an unanswered submission is repeated, each time through the next node.
+   */
+  private static final Duration RESUBMIT = Duration.ofSeconds(5);
+
   private final ActorSystem<Void> system;
+  private final TlsCredential credential;
   private final ActorRef<CoordinatorMessage> gate;
   private final HostPort contact;
   private final String where;
   private final SubmitterFiles files;
   private volatile Runnable onWait = () -> {};
   private volatile boolean isSealing = true;
+  private volatile boolean waits = true;
+  private volatile boolean releases = true;
 
   /** The latest coordinator of a run that this client follows; null before the first. */
   private volatile ActorRef<CoordinatorMessage> coordinator;
 
   private ClusterClient(
-      ActorSystem<Void> system, ActorRef<CoordinatorMessage> gate, HostPort contact) {
+      ActorSystem<Void> system,
+      ActorRef<CoordinatorMessage> gate,
+      HostPort contact,
+      TlsCredential credential) {
+    this.credential = credential;
     this.system = system;
     this.gate = gate;
     this.contact = contact;
@@ -146,7 +163,7 @@ public final class ClusterClient implements AutoCloseable {
       HostPort known = BuildGreeter.find(system, reached, Build.current(), BuildGreeter.TIMEOUT);
       ActorRef<CoordinatorMessage> gate =
           ActorRefResolver.get(system).resolveActorRef(NodeGate.path(cluster, known));
-      ClusterClient client = new ClusterClient(system, gate, known);
+      ClusterClient client = new ClusterClient(system, gate, known, tls);
       client.status();
       return client;
     } catch (RuntimeException fault) {
@@ -288,25 +305,83 @@ public final class ClusterClient implements AutoCloseable {
     isSealing = false;
   }
 
+  /** Makes a busy cluster refuse this client's runs, which otherwise wait for their turn. */
+  public void refuseToWait() {
+    waits = false;
+  }
+
+  /** Makes {@link #release} do nothing. */
+  public void leaveResults() {
+    releases = false;
+  }
+
+  /** Returns the {@link Owner} of this client's runs. */
+  public String owner() {
+    return Owner.of(credential);
+  }
+
+  /** Submits a run without the files of a run directory. */
+  public void submit(RunDescription run, Consumer<RunEvent> listener) {
+    submit(run, List.of(), listener);
+  }
+
   /**
-   * Submits a run. By default its frames are encrypted between machines.
+   * Submits a run, and repeats that until an event arrives, because the contact node or the
+   * coordinator may be lost meanwhile. By default its frames are encrypted.
    *
+   * @param runFiles stored with the results, for whoever fetches them
    * @param listener receives the run's events on an actor thread
    * @throws NodeException if no coordinator answers
    */
-  public void submit(RunDescription run, Consumer<RunEvent> listener) {
-    awaitCoordinator();
+  public void submit(
+      RunDescription run, List<CoordinatorMessage.RunFile> runFiles, Consumer<RunEvent> listener) {
+    List<ActorRef<CoordinatorMessage>> gates = actorsOnNodes(NodeGate.NAME);
     files.offerAttachments(run);
-    gate.tell(new CoordinatorMessage.Submit(run, isSealing, listenerActor(listener)));
+    CompletableFuture<RunEvent> first = new CompletableFuture<>();
+    CoordinatorMessage submit =
+        new CoordinatorMessage.Submit(
+            run,
+            isSealing,
+            listenerActor(listener.andThen(first::complete)),
+            owner(),
+            waits,
+            runFiles);
+    MessageParts parts = MessageParts.of(system);
+    parts.tell(gate, submit);
+    AtomicInteger attempts = new AtomicInteger();
+    Cancellable repeating =
+        system
+            .scheduler()
+            .scheduleWithFixedDelay(
+                RESUBMIT,
+                RESUBMIT,
+                () -> parts.tell(gates.get(attempts.getAndIncrement() % gates.size()), submit),
+                system.executionContext());
+    CompletableFuture<Void> unused = first.thenRun(repeating::cancel);
+  }
+
+  /** Returns what the reachable nodes store of a run. */
+  public StoredResults stored(String runId) {
+    return new StoredResults(
+        this,
+        SerializationExtension.get(Adapter.toClassic(system)),
+        actorsOnNodes(ReporterMessage.ACTOR),
+        runId);
+  }
+
+  private <M> List<ActorRef<M>> actorsOnNodes(String name) {
+    return reachableNodes().values().stream()
+        .map(address -> "akka://" + system.name() + "@" + address + "/user/" + name)
+        .map(ActorRefResolver.get(system)::<M>resolveActorRef)
+        .toList();
   }
 
   /**
    * Takes over the events of a run that another client submitted; that client receives no more.
    *
    * @param part index of the run's part, from 0
-   * @param listener receives the events from now on, starting with the returned one, on an actor
-   *     thread
-   * @return {@link RunEvent.Following} if the run is in progress, its final event if it ended last
+   * @param listener receives the events from now on, starting with the returned one, on any thread
+   * @return {@link RunEvent.Following} if the run has not ended, its final event if it ended last
    *     or its results wait, and {@link RunEvent.Unknown} otherwise
    */
   public RunEvent follow(String runId, int part, Consumer<RunEvent> listener) {
@@ -315,11 +390,25 @@ public final class ClusterClient implements AutoCloseable {
     ActorRef<RunEvent> follower =
         listenerActor(
             event -> {
-              listener.accept(event);
+              if (answer.isDone() || !event.isLast()) {
+                listener.accept(event);
+              }
               answer.complete(event);
             });
     gate.tell(new CoordinatorMessage.Follow(runId, part, follower));
-    return awaited(answer.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+    RunEvent first = awaited(answer.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+    if (!first.isLast()) {
+      return first;
+    }
+    // The coordinator knows only the last run, and not the nodes that have restarted since.
+    RunEvent end =
+        stored(runId)
+            .outcome()
+            .filter(outcome -> outcome.run().checkpoints().part() == part)
+            .map(StoredOutcome::finalEvent)
+            .orElse(first);
+    listener.accept(end);
+    return end;
   }
 
   private ActorRef<RunEvent> listenerActor(Consumer<RunEvent> listener) {
@@ -334,16 +423,28 @@ public final class ClusterClient implements AutoCloseable {
    * that follows the run can name and end it even after the contact node has gone.
    */
   public void endRun(String runId) {
-    gate.tell(new CoordinatorMessage.EndRun(runId));
+    gate.tell(new CoordinatorMessage.EndRun(runId, ""));
     // A second request without an id could end the next run.
     if (coordinator != null && !runId.isEmpty()) {
-      coordinator.tell(new CoordinatorMessage.EndRun(runId));
+      coordinator.tell(new CoordinatorMessage.EndRun(runId, ""));
     }
   }
 
-  /** Lets the nodes discard the results of a run, once they have been fetched. */
-  public void release(RunDescription run) {
-    CoordinatorMessage release = new CoordinatorMessage.Release(RunPart.of(run));
+  /** Ends a run or takes it out of the queue, in this user's name, which its owner is told. */
+  public void stopRun(String runId) {
+    gate.tell(new CoordinatorMessage.EndRun(runId, owner()));
+  }
+
+  /**
+   * Lets the nodes delete the results of a run, once they have been fetched.
+   *
+   * @param missing the learners whose models were not fetched; their nodes keep the results
+   */
+  public void release(RunDescription run, List<Integer> missing) {
+    if (!releases) {
+      return;
+    }
+    CoordinatorMessage release = new CoordinatorMessage.Release(RunPart.of(run), missing);
     gate.tell(release);
     if (coordinator != null) {
       coordinator.tell(release);
@@ -352,7 +453,7 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Asks the named node to leave the cluster, or all nodes for "". */
   public void stopNodes(String name) {
-    gate.tell(new CoordinatorMessage.StopNodes(name));
+    gate.tell(new CoordinatorMessage.StopNodes(name, owner()));
   }
 
   /**
@@ -406,7 +507,7 @@ public final class ClusterClient implements AutoCloseable {
       Optional<LinkPart> part =
           parts.stream().filter(each -> each.sent().length > 0).reduce(LinkPart::plus);
       if (part.isEmpty()) {
-        // The nodes have begun another run and discarded this one's data.
+        // The nodes have no counters of this run.
         break;
       }
       gathering.add(part.get());
@@ -415,7 +516,7 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /** An interrupted wait says nothing about the node. */
-  private static void rethrowIfInterrupted(NodeException fault) {
+  static void rethrowIfInterrupted(NodeException fault) {
     if (fault.getCause() instanceof InterruptedException) {
       throw fault;
     }
@@ -463,7 +564,7 @@ public final class ClusterClient implements AutoCloseable {
    */
   // The outcome of each attempt completes the one shared future.
   @SuppressWarnings({"FutureReturnValueIgnored", "unchecked"})
-  private <Q, A> A ask(ActorRef<Q> recipient, Function<ActorRef<A>, Q> question) {
+  <Q, A> A ask(ActorRef<Q> recipient, Function<ActorRef<A>, Q> question) {
     ActorSelection node = Adapter.toClassic(system).actorSelection(recipient.path());
     CompletableFuture<A> answer = new CompletableFuture<>();
     for (int asked = 0; asked < MAX_ASKED && !answer.isDone(); asked++) {

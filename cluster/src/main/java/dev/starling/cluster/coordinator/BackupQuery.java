@@ -6,7 +6,6 @@ import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
-import dev.starling.cluster.messages.RunOutcome;
 import dev.starling.cluster.messages.RunPart;
 import dev.starling.run.RunDescription;
 import java.time.Duration;
@@ -87,11 +86,11 @@ final class BackupQuery {
     return term;
   }
 
-  /** Returns empty if all nodes that had stored the outcome have gone. */
-  Optional<RunOutcome> outcomeOf(RunPart part) {
+  /** Returns empty if the submission has reached none of the remaining nodes. */
+  Optional<CoordinatorMessage.Submit> submissionOf(RunPart part) {
     return answers.values().stream()
-        .flatMap(answer -> answer.waiting().stream())
-        .filter(outcome -> outcome.part().equals(part))
+        .flatMap(answer -> answer.submissions().stream())
+        .filter(submission -> RunPart.of(submission.run()).equals(part))
         .findFirst();
   }
 

@@ -4,8 +4,10 @@ import akka.actor.typed.ActorRef;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.churn.MembershipLog;
+import dev.starling.cluster.messages.ClusterStatus.WaitingRun;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodeState;
+import dev.starling.cluster.messages.QueuedRun;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
@@ -18,29 +20,25 @@ import dev.starling.run.RunDescription;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * The decisions of the coordinator, which drives one run at a time. It accepts submissions, and
- * forwards the nodes' messages to the run's {@link RunLifecycle}. Any node may join or leave
- * meanwhile, including this one, and any message may be lost or late. Nothing is retried singly:
- * each tick sends every node the whole state, and each node answers with its own. Time and the
- * network are ports, so the protocol also runs in virtual time. Used by one thread.
+ * The decisions of the coordinator, which drives one run at a time. It keeps submissions in the
+ * {@link RunQueue}, and forwards the nodes' messages to the run's {@link RunLifecycle}. Any node
+ * may join or leave meanwhile, including this one, and any message may be lost or late. Nothing is
+ * retried singly: each tick sends every node the whole state, and each node answers with its own.
+ * Time and the network are ports, so the protocol also runs in virtual time. Used by one thread.
  */
 final class CoordinatorProtocol {
   static final Duration TICK = Duration.ofSeconds(1);
 
   private final CoordinatorContext coordinator;
 
-  /**
-   * Run ids with part numbers; two runs with one id would share their directory and their frames.
-   */
-  private final Set<RunPart> used = new HashSet<>();
-
-  private final WaitingResults waiting;
+  private final RunQueue queue = new RunQueue();
+  private final QueueReplicas replicas;
 
   /** Requests that wait for the takeover, or for the last run's outcome to be stored. */
   private final Deque<CoordinatorMessage> deferred = new ArrayDeque<>();
@@ -56,7 +54,7 @@ final class CoordinatorProtocol {
   /** The run in progress; null without one. */
   private RunLifecycle lifecycle;
 
-  /** The last finished run, until another is accepted; null without one. */
+  /** The last finished run; null without one. */
   private RunConclusion last;
 
   /** The membership events of the current run, or else of the last one. */
@@ -83,7 +81,7 @@ final class CoordinatorProtocol {
             ports.membership(),
             ports.clock(),
             ports.log());
-    waiting = new WaitingResults(ports.log());
+    replicas = new QueueReplicas(coordinator, queue);
     query = new BackupQuery(coordinator);
     timers.after(TICK, this::tick);
   }
@@ -98,6 +96,7 @@ final class CoordinatorProtocol {
     } else if (lifecycle != null) {
       lifecycle.onNodes(reachable, all);
     }
+    replicas.replicate(reachable);
     advance();
   }
 
@@ -106,12 +105,14 @@ final class CoordinatorProtocol {
       deferred.add(message);
     } else if (query != null && message instanceof CoordinatorMessage.Recalled recalled) {
       query.hear(recalled, reachable);
+    } else if (message instanceof CoordinatorMessage.Replicated answer) {
+      replicas.hear(answer);
+    } else if (last != null && message instanceof CoordinatorMessage.Receipt receipt) {
+      last.onReceipt(receipt.client());
     } else if (lifecycle != null) {
       lifecycle.receive(message);
     } else if (last != null && message instanceof NodeState state) {
       last.hear(state, reachable);
-    } else if (last != null && message instanceof CoordinatorMessage.Receipt receipt) {
-      last.onReceipt(receipt.client());
     }
     advance();
   }
@@ -131,21 +132,31 @@ final class CoordinatorProtocol {
       query.ask(reachable);
     } else if (lifecycle != null) {
       lifecycle.tick();
+      Optional.ofNullable(last).ifPresent(before -> before.deliverIfStored(reachable));
     } else if (last != null) {
       last.repeat(reachable);
     }
+    replicas.replicate(reachable);
+    replicas.tellPlaces(reachable);
+    tellStopped();
   }
 
   /** Takes the steps that the last event has made possible. */
   private void advance() {
     if (query != null && query.isAnsweredBy(all) && !query.awaitsUnlistedNode(all)) {
-      syncs = new SyncSender(coordinator, query.term(), waiting);
+      syncs = new SyncSender(coordinator, query.term(), queue);
       query.newest().ifPresent(this::continueFrom);
       query = null;
     }
     concludeIfOver();
-    while (!deferred.isEmpty() && query == null && (last == null || last.isAnnounced())) {
-      answer(deferred.remove());
+    while (query == null && (last == null || last.isAnnounced())) {
+      if (lifecycle == null && queue.first().isPresent() && (last == null || last.isSettled(all))) {
+        start(queue.first().get());
+      } else if (deferred.isEmpty()) {
+        return;
+      } else {
+        answer(deferred.remove());
+      }
       concludeIfOver();
     }
   }
@@ -154,15 +165,54 @@ final class CoordinatorProtocol {
     if (newest.isLast()) {
       syncs.shutDownAfterRun();
     }
-    newest.waiting().forEach(part -> query.outcomeOf(part).ifPresent(waiting::add));
-    used.addAll(newest.waiting());
+    for (QueuedRun run : newest.queue()) {
+      Optional<CoordinatorMessage.Submit> submission = query.submissionOf(run.part());
+      // The client of a lost submission has not been told a place, and so repeats it.
+      if (submission.isPresent()
+          || newest.run().stream().map(RunPart::of).anyMatch(run.part()::equals)) {
+        queue.restore(run, submission);
+      }
+    }
     newest.outcome().forEach(this::conclude);
     for (RunBackup backup : newest.backup()) {
       RunDescription run = newest.run().get(0);
       coordinator.log().warn("run {}: taking over from the previous coordinator", run.id());
       open(run, backup.secret(), backup.submitter(), backup.membershipEvents());
-      lifecycle.takeOver(backup, query.statesIn(run, all), reachable, all);
+      String stoppedBy = queue.first().orElseThrow().stoppedBy();
+      lifecycle.takeOver(stoppedBy, backup, query.statesIn(run, all), reachable, all);
     }
+  }
+
+  private void start(QueuedRun next) {
+    CoordinatorMessage.Submit submit = queue.submission(next.part()).orElseThrow();
+    RunDescription run = submit.run();
+    if (!next.isStopped()) {
+      RunSecret secret = submit.isSealed() ? RunSecret.draw() : RunSecret.NONE;
+      open(run, secret, next.client(), MembershipEvents.NONE);
+      log(next, run.learners() + " learners on " + reachable.size() + " nodes");
+      lifecycle.onNodes(reachable, all);
+      publishQueue();
+    } else if (next.stoppedBy().isEmpty()) {
+      next.client().tell(refusalOf(next));
+      queue.remove(next.part());
+      publishQueue();
+    } else {
+      conclude(new RunOutcome(next.part(), 0, refusalOf(next), List.of(next.client())));
+    }
+  }
+
+  private void publishQueue() {
+    if (lifecycle != null) {
+      lifecycle.publish();
+      replicas.replicate(reachable);
+    } else if (last != null) {
+      last.storeAgain();
+    }
+  }
+
+  private void log(QueuedRun run, String line) {
+    String owner = run.owner().isEmpty() ? "" : " (owner " + run.owner() + ")";
+    coordinator.log().info("run {}: {}{}", run.part().runId(), line, owner);
   }
 
   private void open(
@@ -173,7 +223,6 @@ final class CoordinatorProtocol {
             coordinator,
             syncs,
             new RunState(run, secret, client, membershipLog, coordinator.parts()));
-    last = null;
   }
 
   private void concludeIfOver() {
@@ -185,14 +234,13 @@ final class CoordinatorProtocol {
               run.size(),
               lifecycle.finalEvent().get(),
               List.of(run.listener().follower()));
-      waiting.add(outcome);
       conclude(outcome);
     }
   }
 
   private void conclude(RunOutcome outcome) {
     lifecycle = null;
-    used.add(outcome.part());
+    queue.remove(outcome.part());
     last = new RunConclusion(coordinator, syncs, outcome);
     last.repeat(reachable);
     if (syncs.isLast()) {
@@ -206,9 +254,7 @@ final class CoordinatorProtocol {
     } else if (request instanceof CoordinatorMessage.Follow follow) {
       onFollow(follow);
     } else if (request instanceof CoordinatorMessage.Release release) {
-      if (waiting.removeIf(release.part()::equals) && last != null) {
-        last.storeAgain();
-      }
+      onRelease(release);
     } else if (request instanceof CoordinatorMessage.StopNodes stop) {
       onStopNodes(stop);
     } else if (request instanceof CoordinatorMessage.GetStatus asked) {
@@ -221,52 +267,86 @@ final class CoordinatorProtocol {
                   coordinator.addresses(),
                   coordinator.membership(),
                   membershipLog,
-                  waiting.listOn(all),
+                  replicas.results(),
+                  queue.active(),
                   coordinator.clock().nanoTime()));
-    } else if (lifecycle != null
-        && request instanceof CoordinatorMessage.EndRun end
-        && (end.runId().isEmpty() || end.runId().equals(lifecycle.run().id()))) {
-      lifecycle.stop();
+    } else if (request instanceof CoordinatorMessage.EndRun end) {
+      (end.runId().isEmpty() ? queue.first() : queue.find(end.runId()))
+          .ifPresent(run -> stop(run.part().runId(), end.by()));
     }
   }
 
-  private void onSubmit(CoordinatorMessage.Submit submit) {
-    RunDescription run = submit.run();
-    if (syncs.isLast()) {
-      submit.submitter().tell(new RunEvent.Refused("the cluster is shutting down"));
-    } else if (lifecycle != null) {
-      String refusal =
-          "run " + lifecycle.run().id() + " is in progress: stop it or wait for it to finish";
-      submit.submitter().tell(new RunEvent.Refused(refusal));
-    } else if (used.contains(RunPart.of(run))) {
-      String refusal =
-          "run id " + run.id() + " has already been used on this cluster: choose another id";
-      submit.submitter().tell(new RunEvent.Refused(refusal));
+  private void stop(String runId, String by) {
+    queue.stop(runId, by);
+    QueuedRun run = queue.find(runId).orElseThrow();
+    log(run, "stopped by " + (run.stoppedBy().isEmpty() ? "its owner" : run.stoppedBy()));
+    if (isInProgress(run)) {
+      lifecycle.stop(run.stoppedBy());
     } else {
-      // A resumed run replaces the results of its earlier part.
-      waiting.removeIf(part -> part.runId().equals(run.id()));
-      open(
-          run,
-          submit.isSealed() ? RunSecret.draw() : RunSecret.NONE,
-          submit.submitter(),
-          MembershipEvents.NONE);
-      coordinator
-          .log()
-          .info("run {}: {} learners on {} nodes", run.id(), run.learners(), reachable.size());
-      lifecycle.onNodes(reachable, all);
+      tellStopped();
+      publishQueue();
+    }
+  }
+
+  private boolean isInProgress(QueuedRun run) {
+    return lifecycle != null && lifecycle.run().id().equals(run.part().runId());
+  }
+
+  /** Tells the clients of stopped runs now, and not only at their turn. */
+  private void tellStopped() {
+    queue.all().stream()
+        .filter(run -> run.isStopped() && !isInProgress(run))
+        .forEach(run -> run.client().tell(refusalOf(run)));
+  }
+
+  private static RunEvent refusalOf(QueuedRun stopped) {
+    return new RunEvent.Refused(RunLifecycle.stoppedEarly(stopped.stoppedBy()));
+  }
+
+  private void onRelease(CoordinatorMessage.Release release) {
+    reachable.forEach(
+        node -> node.tell(new ReporterMessage.Release(release.part(), release.missing())));
+    queue
+        .find(release.part().runId())
+        .filter(run -> run.isStopped() && !isInProgress(run))
+        .ifPresent(run -> queue.remove(run.part()));
+  }
+
+  private void onSubmit(CoordinatorMessage.Submit submit) {
+    boolean isNew = queue.find(submit.run().id()).isEmpty();
+    Optional<String> refusal =
+        syncs.isLast() && isNew
+            ? Optional.of("the cluster is shutting down")
+            : queue.add(
+                submit,
+                replicas.results().stream().map(WaitingRun::runId).collect(Collectors.toSet()));
+    if (refusal.isPresent()) {
+      submit.submitter().tell(new RunEvent.Refused(refusal.get()));
+    } else if (isNew && queue.active().size() > 1) {
+      log(
+          queue.find(submit.run().id()).orElseThrow(),
+          "waits at place " + (queue.active().size() - 1));
+      publishQueue();
     }
   }
 
   private void onFollow(CoordinatorMessage.Follow follow) {
     RunPart part = new RunPart(follow.runId(), follow.part());
-    if (lifecycle != null && part.equals(RunPart.of(lifecycle.run().description()))) {
-      coordinator.log().info("run {}: a new client has attached", follow.runId());
+    Optional<QueuedRun> queued = queue.find(part.runId()).filter(run -> run.part().equals(part));
+    if (queued.isPresent() && isInProgress(queued.get())) {
+      log(queued.get(), "a new client has attached");
       lifecycle.follow(follow.follower());
+    } else if (queued.isPresent()) {
+      QueuedRun run = queued.get();
+      run.client().tell(new RunEvent.Superseded(part.runId()));
+      queue.follow(run, follow.follower());
+      follow
+          .follower()
+          .tell(run.isStopped() ? refusalOf(run) : new RunEvent.Following(part.runId()));
     } else {
       Optional.ofNullable(last)
           .map(RunConclusion::outcome)
-          .filter(outcome -> outcome.part().equals(part))
-          .or(() -> waiting.find(part))
+          .filter(outcome -> lifecycle == null && outcome.part().equals(part))
           .ifPresentOrElse(
               outcome ->
                   coordinator
@@ -281,15 +361,21 @@ final class CoordinatorProtocol {
       syncs.shutDownAfterRun();
       if (lifecycle == null) {
         stopAll();
-      } else {
-        lifecycle.stop();
       }
+      queue.all().forEach(run -> stop(run.part().runId(), request.by()));
       return;
     }
     for (ActorRef<ReporterMessage> reporter : reachable) {
       String address = NodeAddress.text(coordinator.addresses().of(reporter));
       if (List.of(address, coordinator.membership().nameOf(address)).contains(request.node())) {
         reporter.tell(new ReporterMessage.Leave(false));
+        if (lifecycle != null && !queue.first().orElseThrow().owner().equals(request.by())) {
+          lifecycle.notice(
+              request.by()
+                  + " has asked node "
+                  + coordinator.membership().nameOf(address)
+                  + " to leave");
+        }
       }
     }
   }

@@ -21,6 +21,7 @@ final class RunConclusion {
   private final CoordinatorContext coordinator;
   private final SyncSender syncs;
   private final Set<ActorRef<ReporterMessage>> storing = new HashSet<>();
+  private final Set<ActorRef<ReporterMessage>> informed = new HashSet<>();
   private RunOutcome outcome;
   private long firstRound;
   private int deliveries;
@@ -41,6 +42,16 @@ final class RunConclusion {
     return deliveries > 0 || outcome.client().isEmpty();
   }
 
+  /**
+   * Returns whether the next run may start. A member that has models but missed the outcome would
+   * not store them.
+   */
+  boolean isSettled(Set<ActorRef<ReporterMessage>> members) {
+    return isAnnounced()
+        && (!(outcome.finalEvent() instanceof RunEvent.Finished end)
+            || informed.containsAll(end.result().on(members).nodes()));
+  }
+
   /** Sends whatever is unconfirmed. */
   void repeat(Set<ActorRef<ReporterMessage>> reachable) {
     syncs.nextRound();
@@ -51,12 +62,16 @@ final class RunConclusion {
   }
 
   void hear(NodeState state, Set<ActorRef<ReporterMessage>> reachable) {
-    if (syncs.hasApplied(state, firstRound) && storing.add(state.reporter()) && deliveries == 0) {
-      deliverIfStored(reachable);
+    if (syncs.hasApplied(state, firstRound) && storing.add(state.reporter())) {
+      informed.add(state.reporter());
+      if (deliveries == 0) {
+        deliverIfStored(reachable);
+      }
     }
   }
 
-  private void deliverIfStored(Set<ActorRef<ReporterMessage>> reachable) {
+  /** Sends the final event unless the client has confirmed it, also during the next run. */
+  void deliverIfStored(Set<ActorRef<ReporterMessage>> reachable) {
     if (outcome.client().isEmpty() || (deliveries == 0 && !storing.containsAll(reachable))) {
       return;
     }

@@ -15,6 +15,8 @@ import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.messages.RunPart;
+import dev.starling.cluster.messages.RunResult;
 import dev.starling.data.DataException;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
@@ -62,6 +64,9 @@ final class RunLifecycle {
   /** The run time for which a timer is pending; NaN without one. */
   private double awaitedSeconds = Double.NaN;
 
+  /** As in {@link RunResult}. */
+  private String stoppedBy = "";
+
   /** Null until the run is over. */
   private RunEvent finalEvent;
 
@@ -79,10 +84,12 @@ final class RunLifecycle {
    * anew.
    */
   void takeOver(
+      String stopper,
       RunBackup backup,
       List<NodeState> states,
       Set<ActorRef<ReporterMessage>> reachable,
       Set<ActorRef<ReporterMessage>> all) {
+    stoppedBy = stopper;
     run.tell(new RunEvent.Contact(coordinator.self()));
     if (backup.elapsedNs() >= 0) {
       run.resume(backup);
@@ -237,7 +244,7 @@ final class RunLifecycle {
     }
   }
 
-  private void publish() {
+  void publish() {
     if (finalEvent == null) {
       plans.publish();
     }
@@ -317,8 +324,7 @@ final class RunLifecycle {
       String line =
           "node %s uses %d of %d lanes in this run: more need a larger /dev/shm or --aeron-directory"
               .formatted(route.node(), use.lanes(), use.lanes() + use.omitted());
-      coordinator.log().info("run {}: {}", run.id(), line);
-      run.tell(new RunEvent.Placed(line, run.hasNotBegun() ? 0 : clock.nowSeconds()));
+      notice(line);
     }
   }
 
@@ -430,10 +436,7 @@ final class RunLifecycle {
 
   private void placeLearners() {
     if (!run.isPinned() && !run.description().isStaged()) {
-      for (String line : run.spared().choose(run.nodes(), run.description())) {
-        coordinator.log().info("run {}: {}", run.id(), line);
-        run.tell(new RunEvent.Placed(line, 0));
-      }
+      run.spared().choose(run.nodes(), run.description()).forEach(this::notice);
     }
     moves.plan();
   }
@@ -452,9 +455,7 @@ final class RunLifecycle {
       used.add(run.size() + " of " + lanes + " cores");
     }
     if (!used.isEmpty()) {
-      String line = "the run has learners for only " + String.join(" and ", used) + " (--learners)";
-      coordinator.log().info("run {}: {}", run.id(), line);
-      run.tell(new RunEvent.Placed(line, clock.nowSeconds()));
+      notice("the run has learners for only " + String.join(" and ", used) + " (--learners)");
     }
   }
 
@@ -594,15 +595,33 @@ final class RunLifecycle {
                   return;
                 }
                 run.tell(new RunEvent.Progressed(progress));
+                coordinator
+                    .parts()
+                    .tell(
+                        run.nodes().stream().map(RunNode::reporter).toList(),
+                        new ReporterMessage.CurvePoint(RunPart.of(run.description()), progress),
+                        run.size());
                 run.statistics().endReached(progress).ifPresent(this::end);
               }
             });
   }
 
-  /** Ends the run on request. */
-  void stop() {
+  /** Returns the cause of a run's end before training; {@code by} is empty for its owner. */
+  static String stoppedEarly(String by) {
+    return "stopped" + (by.isEmpty() ? "" : " by " + by) + " before training started";
+  }
+
+  /** Logs a line, and tells it to the client. */
+  void notice(String line) {
+    coordinator.log().info("run {}: {}", run.id(), line);
+    run.tell(new RunEvent.Placed(line, run.hasNotBegun() ? 0 : clock.nowSeconds()));
+  }
+
+  /** Ends the run on request; {@code by} is empty for its owner. */
+  void stop(String by) {
+    stoppedBy = by;
     if (run.hasNotBegun()) {
-      fail("stopped before training started", FaultKind.OTHER);
+      fail(stoppedEarly(by), FaultKind.OTHER);
     } else {
       end(RunEnd.STOPPED);
       publish();
@@ -636,7 +655,7 @@ final class RunLifecycle {
 
   private void finish() {
     if (run.learnerSlots().missing().count() < run.size()) {
-      finalEvent = new RunEvent.Finished(run.result());
+      finalEvent = new RunEvent.Finished(run.result(stoppedBy));
     } else {
       fail("every node that had a learner has gone", FaultKind.OTHER);
     }

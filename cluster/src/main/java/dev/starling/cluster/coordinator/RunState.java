@@ -427,7 +427,7 @@ final class RunState {
     return nodes.values().stream().filter(node -> node.isAtLeast(least)).toList();
   }
 
-  RunResult result() {
+  RunResult result(String stoppedBy) {
     ends.addScoresTo(statistics);
     RunProgress last = measure(Long.MAX_VALUE);
     // A leaving node without learners exits before the submitter could read from it.
@@ -446,7 +446,8 @@ final class RunState {
         ends.test(),
         readable.stream().map(RunNode::reporter).toList(),
         slots.indicesIn(readable),
-        membershipLog.list());
+        membershipLog.list(),
+        reason == RunEnd.STOPPED ? stoppedBy : "");
   }
 
   RunListener listener() {

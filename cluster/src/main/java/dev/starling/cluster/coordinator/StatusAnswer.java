@@ -9,6 +9,7 @@ import dev.starling.cluster.NodeName;
 import dev.starling.cluster.churn.MembershipLog;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.cluster.messages.QueuedRun;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.measure.NodeOutages;
 import dev.starling.measure.NodeReport;
@@ -55,6 +56,7 @@ public final class StatusAnswer {
         node,
         List.of(),
         false,
+        List.of(),
         List.of());
   }
 
@@ -72,6 +74,7 @@ public final class StatusAnswer {
       Membership membership,
       MembershipLog membershipLog,
       List<ClusterStatus.WaitingRun> waiting,
+      List<QueuedRun> queue,
       long nowNs) {
     List<NodeDeparture> departures = membershipLog.departures().list();
     List<NodeOutages> outages = membershipLog.outages().list();
@@ -106,7 +109,8 @@ public final class StatusAnswer {
           "",
           List.of(),
           false,
-          waiting);
+          waiting,
+          queue);
     }
     double interval = run.description().measuring().evaluationSeconds();
     for (RunNode node : run.nodes()) {
@@ -138,7 +142,8 @@ public final class StatusAnswer {
         "",
         run.clients(),
         false,
-        waiting);
+        waiting,
+        queue);
   }
 
   /** Returns the lost nodes, except those that have rejoined under the same name or address. */

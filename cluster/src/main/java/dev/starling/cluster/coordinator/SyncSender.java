@@ -13,12 +13,12 @@ import java.util.List;
 final class SyncSender {
   private final CoordinatorContext coordinator;
   private final long term;
-  private final WaitingResults waiting;
+  private final RunQueue queue;
   private long sequence;
   private boolean isLast;
 
-  SyncSender(CoordinatorContext coordinator, long term, WaitingResults waiting) {
-    this.waiting = waiting;
+  SyncSender(CoordinatorContext coordinator, long term, RunQueue queue) {
+    this.queue = queue;
     this.coordinator = coordinator;
     this.term = term;
   }
@@ -54,7 +54,7 @@ final class SyncSender {
             List.of(backup),
             List.of(plan),
             List.of(),
-            waiting.parts(),
+            queue.all(),
             isLast));
   }
 
@@ -69,7 +69,7 @@ final class SyncSender {
             List.of(),
             List.of(),
             List.of(outcome),
-            waiting.parts(),
+            queue.all(),
             isLast));
   }
 

@@ -16,6 +16,10 @@
  * gone. The nodes store a run's outcome before the submitter gets it. Tests run both sides of this
  * protocol in virtual time, under random faults.
  *
+ * <p>Runs wait in a {@code RunQueue}. Each sync lists it, and {@code QueueReplicas} copies each
+ * submission to the nodes once, so a successor restores the queue. Unfetched results belong to the
+ * nodes: the coordinator only asks what they store.
+ *
  * <p>A run passes through the phases of {@code RunPhase}. It fails if a phase times out, if no node
  * is left, or if a node or a learner reports an error.
  *

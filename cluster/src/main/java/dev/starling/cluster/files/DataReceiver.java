@@ -13,11 +13,11 @@ import dev.starling.saved.IoErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Gives a node the submitter's version of the data of a run with {@code --send-data}, and passes it
@@ -28,8 +28,8 @@ final class DataReceiver {
   private final Optional<Path> folder;
   private final DataCache cache;
 
-  /** The cache entries of the latest run. */
-  private final Set<Path> inUse = new HashSet<>();
+  /** The cache entries that the latest run uses or a queued run will. */
+  private final Map<FileSet, Path> inUse = new ConcurrentHashMap<>();
 
   private volatile boolean isReceiving;
 
@@ -54,7 +54,7 @@ final class DataReceiver {
    * @throws DataException with a shareable reason, if the node cannot get the files
    */
   synchronized SourceSpec locate(RunDescription run, List<RemoteFiles> sources) {
-    inUse.clear();
+    inUse.keySet().retainAll(server.prefetched.keySet());
     SourceSpec spec = run.data().source();
     Map<FileSet, ListedFiles> served = new HashMap<>();
     for (String input : SourceFiles.inputsOf(spec)) {
@@ -67,6 +67,15 @@ final class DataReceiver {
     }
     server.offerData(served);
     return spec;
+  }
+
+  /**
+   * Copies files of a queued run to the cache, and serves them; blocks.
+   *
+   * @throws DataException as {@link #locate}
+   */
+  synchronized void prefetch(FileMessage.OfRun set, List<RemoteFiles> sources) {
+    server.prefetched.put(set, find(set, Map.of(), sources).files());
   }
 
   /**
@@ -86,8 +95,9 @@ final class DataReceiver {
         if (same.areIntact()) {
           return new Found(same, Optional.empty());
         }
-        Path copy = cache.fetch(source, set, listing, inUse, () -> isReceiving = true);
-        inUse.add(copy);
+        Path copy =
+            cache.fetch(source, set, listing, Set.copyOf(inUse.values()), () -> isReceiving = true);
+        inUse.put(set, copy);
         return new Found(ListedFiles.in(copy, listing), Optional.of(copy));
       } catch (NodeException broken) {
         failure = "the transfer failed (" + broken.getMessage() + "); submit the run again";

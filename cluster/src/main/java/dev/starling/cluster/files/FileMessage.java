@@ -18,13 +18,18 @@ public interface FileMessage extends ControlMessage {
   /** A file or folder of a node's data directory, by the path that a run gives. */
   record SharedData(String path) implements FileSet {}
 
+  /** Files that the submitter of a run serves. */
+  interface OfRun extends FileSet {
+    String runId();
+  }
+
   /** The {@link Attachments} of a run. */
-  record Attached(String runId) implements FileSet {}
+  record Attached(String runId) implements OfRun {}
 
   /**
    * One input of a run with {@code --send-data}; see {@link dev.starling.data.source.SourceFiles}.
    */
-  record SentData(String runId, String input) implements FileSet {}
+  record SentData(String runId, String input) implements OfRun {}
 
   /** A learner's checkpoints whose sequence number exceeds {@code sequence}. */
   record NewerCheckpoint(Store store, int learner, long sequence) implements FileSet {}

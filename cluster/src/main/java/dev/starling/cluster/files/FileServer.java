@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -55,8 +56,8 @@ final class FileServer {
   /** Well below the caller's timeout. */
   private static final long MAX_PAGE_NS = 1_000_000_000;
 
-  /** Several submitters may race for an idle cluster. */
-  private static final int MAX_SUBMITTERS = 16;
+  /** More than the runs that can be queued. */
+  private static final int MAX_SUBMITTERS = 128;
 
   private static final Logger LOG = LoggerFactory.getLogger(FileServer.class);
 
@@ -69,6 +70,9 @@ final class FileServer {
   private volatile Map<Path, String> digests = Map.of();
 
   private volatile Map<FileSet, ListedFiles> sentData = Map.of();
+
+  /** The files of the queued runs. */
+  final Map<FileMessage.OfRun, ListedFiles> prefetched = new ConcurrentHashMap<>();
 
   FileServer(Optional<SharedFolder> sharedData, NanoClock clock) {
     data = sharedData;
@@ -175,6 +179,9 @@ final class FileServer {
   }
 
   private Listing list(FileSet set) throws IOException {
+    if (set instanceof FileMessage.OfRun ofRun && prefetched.containsKey(ofRun)) {
+      return new Listing(prefetched.get(ofRun).listing());
+    }
     if (set instanceof FileMessage.SentData) {
       return new Listing(sentData.getOrDefault(set, ListedFiles.NONE).listing());
     }
@@ -191,6 +198,9 @@ final class FileServer {
   }
 
   private Map<String, Path> filesOf(FileSet set) throws IOException {
+    if (set instanceof FileMessage.OfRun ofRun && prefetched.containsKey(ofRun)) {
+      return prefetched.get(ofRun).paths();
+    }
     if (set instanceof FileMessage.SentData) {
       return sentData.getOrDefault(set, ListedFiles.NONE).paths();
     }

@@ -12,8 +12,10 @@ import dev.starling.cluster.NodeException;
 import dev.starling.cluster.files.FileMessage.FileEntry;
 import dev.starling.cluster.files.FileMessage.NewerCheckpoint;
 import dev.starling.cluster.files.FileMessage.Store;
+import dev.starling.data.DataException;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.source.SourceFiles;
 import dev.starling.run.RunDescription;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -99,6 +101,7 @@ public final class NodeFiles {
     // The submitter comes last, because it may have gone when a node joins later.
     List<RemoteFiles> sources = new ArrayList<>(peers());
     sources.add(RemoteFiles.at(system, "the submitter", run.data().sender()));
+    addOwnCopy(run, sources);
     return openAttachments(
         run,
         attached -> {
@@ -106,6 +109,47 @@ public final class NodeFiles {
           localSources = Map.of(run.data().source(), source);
           return opener.apply(attached.withData(attached.data().withSource(source)));
         });
+  }
+
+  /**
+   * Downloads the attachments and the sent data of a queued run, so that its submitter may exit;
+   * blocks. Returns false after a failure, which {@link #open} will meet again or overcome.
+   *
+   * @param submitter its {@code HOST:PORT}
+   */
+  public boolean prefetch(RunDescription run, String submitter) {
+    if (!acceptsCode && !run.pythonCode().isEmpty()) {
+      return false;
+    }
+    List<RemoteFiles> sources = new ArrayList<>(peers());
+    sources.add(RemoteFiles.at(system, "the submitter", submitter));
+    try {
+      if (Attachments.areNamedBy(run)) {
+        data.prefetch(new FileMessage.Attached(run.id()), sources);
+      }
+      if (run.data().isSent()) {
+        SourceFiles.inputsOf(run.data().source())
+            .forEach(input -> data.prefetch(new FileMessage.SentData(run.id(), input), sources));
+      }
+      return true;
+    } catch (DataException error) {
+      system
+          .log()
+          .warn(
+              "run {}: its submitter must stay until it starts: {}", run.id(), error.getMessage());
+      return false;
+    }
+  }
+
+  /** Stops serving the prefetched files of all runs but these. */
+  public void retainPrefetched(List<String> runIds) {
+    server.prefetched.keySet().removeIf(set -> !runIds.contains(set.runId()));
+  }
+
+  private void addOwnCopy(RunDescription run, List<RemoteFiles> sources) {
+    if (server.prefetched.keySet().stream().anyMatch(set -> set.runId().equals(run.id()))) {
+      sources.add(0, new RemoteFiles("this node", server::answer));
+    }
   }
 
   /** Returns whether sent data are being downloaded. */
@@ -126,6 +170,7 @@ public final class NodeFiles {
     server
         .submitterOf(run.id())
         .ifPresent(address -> sources.add(0, RemoteFiles.at(system, "the submitter", address)));
+    addOwnCopy(run, sources);
     return attachments.open(run, sources, opener);
   }
 

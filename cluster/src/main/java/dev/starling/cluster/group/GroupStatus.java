@@ -79,6 +79,7 @@ final class GroupStatus {
         "",
         List.of(),
         true,
+        List.of(),
         List.of());
   }
 

@@ -20,6 +20,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         RunEvent.class,
         ClusterStatus.class,
         RunBackup.class,
+        StoredOutcome.class,
         ModelPart.class,
         LinksRead.class,
         MessagePart.class,

@@ -6,7 +6,6 @@ import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
 import dev.starling.run.NodeCapacity;
 import dev.starling.summary.NodeDeparture;
-import dev.starling.summary.RunEnd;
 import dev.starling.summary.TransportSummary;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +24,8 @@ import java.util.Optional;
  *     with its own view of the membership, and without a run
  * @param clients each learner's client; empty if the run's data have none, or thousands
  * @param isGroup whether the nodes are the members of a group, whose name is {@code runId}
- * @param waiting the finished runs whose results nobody has fetched, oldest first
+ * @param waiting the finished runs whose results nobody has fetched, ordered by id
+ * @param queue the run in progress, and then those that wait for their turn
  */
 public record ClusterStatus(
     List<NodeStatus> nodes,
@@ -40,7 +40,8 @@ public record ClusterStatus(
     String seenBy,
     List<String> clients,
     boolean isGroup,
-    List<WaitingRun> waiting)
+    List<WaitingRun> waiting,
+    List<QueuedRun> queue)
     implements ControlMessage {
   public ClusterStatus {
     nodes = List.copyOf(nodes);
@@ -50,14 +51,21 @@ public record ClusterStatus(
     outages = List.copyOf(outages);
     clients = List.copyOf(clients);
     waiting = List.copyOf(waiting);
+    queue = List.copyOf(queue);
   }
 
   /**
    * A finished run whose results are on the nodes.
    *
    * @param seconds its run time
+   * @param exit the value of {@code run.exit} in its summary, or {@code error} if it has none
    */
-  public record WaitingRun(String runId, double seconds, RunEnd end) {}
+  public record WaitingRun(String runId, String owner, double seconds, String exit) {}
+
+  /** Returns a run that is in progress or waits for its turn. */
+  public Optional<QueuedRun> queued(String id) {
+    return queue.stream().filter(run -> run.part().runId().equals(id)).findFirst();
+  }
 
   /** Returns the client of a learner, if it has one. */
   public Optional<String> clientOf(int learner) {

@@ -15,11 +15,55 @@ import java.util.List;
 public interface CoordinatorMessage extends ControlMessage {
 
   /**
-   * Starts a run; refused while another is in progress.
+   * Queues a run. Idempotent.
    *
    * @param isSealed whether frames that leave a machine are encrypted and authenticated
+   * @param owner the submitter's name; if it is empty, the nodes store no results
+   * @param waits whether the run waits for a busy cluster, and is not refused
+   * @param files the submitter's run directory so far, which the nodes store with the results
    */
-  record Submit(RunDescription run, boolean isSealed, ActorRef<RunEvent> submitter)
+  record Submit(
+      RunDescription run,
+      boolean isSealed,
+      ActorRef<RunEvent> submitter,
+      String owner,
+      boolean waits,
+      List<RunFile> files)
+      implements CoordinatorMessage {
+    /** Creates the submission of a program that hosts a node, and reads the results from it. */
+    public Submit(RunDescription run, boolean isSealed, ActorRef<RunEvent> submitter) {
+      this(run, isSealed, submitter, "", false, List.of());
+    }
+  }
+
+  /** A file directly in a run directory. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  record RunFile(String name, byte[] bytes) {
+    public RunFile {
+      requireName(name);
+    }
+
+    /** Returns {@code name}, and refuses one that could lead out of the directory. */
+    public static String requireName(String name) {
+      if (!name.matches("\\w[\\w.-]*")) {
+        throw new IllegalArgumentException("'" + name + "' is not the name of a run's file");
+      }
+      return name;
+    }
+  }
+
+  /**
+   * Answers {@link ReporterMessage.ListRuns}.
+   *
+   * @param received the queued runs whose submissions the node has
+   * @param ready those for which it needs nothing more from their submitters
+   * @param results the finished runs that it stores
+   */
+  record Replicated(
+      ActorRef<ReporterMessage> reporter,
+      List<RunPart> received,
+      List<RunPart> ready,
+      List<ClusterStatus.WaitingRun> results)
       implements CoordinatorMessage {}
 
   /**
@@ -31,14 +75,23 @@ public interface CoordinatorMessage extends ControlMessage {
   record Follow(String runId, int part, ActorRef<RunEvent> follower)
       implements CoordinatorMessage {}
 
-  /** Lets the nodes discard the results of a finished run, which a client has fetched. */
-  record Release(RunPart part) implements CoordinatorMessage {}
+  /** Passes {@link ReporterMessage.Release} to the nodes. */
+  record Release(RunPart part, List<Integer> missing) implements CoordinatorMessage {}
 
-  /** Ends a run early, with a result; an empty id means the current run. */
-  record EndRun(String runId) implements CoordinatorMessage {}
+  /**
+   * Ends a run early, with a result, or takes it out of the queue.
+   *
+   * @param runId empty for the current run
+   * @param by the user who asks; empty for the run's own client
+   */
+  record EndRun(String runId, String by) implements CoordinatorMessage {}
 
-  /** Makes a node leave the cluster and exit; an empty name means all nodes. */
-  record StopNodes(String node) implements CoordinatorMessage {}
+  /**
+   * Makes a node leave the cluster and exit; an empty name means all nodes.
+   *
+   * @param by the user who asks
+   */
+  record StopNodes(String node, String by) implements CoordinatorMessage {}
 
   /**
    * Announces another partition of this cluster, or a node that is looking for the cluster.
@@ -60,14 +113,14 @@ public interface CoordinatorMessage extends ControlMessage {
    * @param term the highest term that the node has accepted
    * @param isAccepted whether the node has accepted {@code askedTerm}
    * @param kept the node's newest sync; empty without one
-   * @param waiting the outcomes that the node has of the runs whose results wait
+   * @param submissions those that the node has of the queued runs
    */
   record Recalled(
       long askedTerm,
       long term,
       boolean isAccepted,
       List<ReporterMessage.Sync> kept,
-      List<RunOutcome> waiting,
+      List<Submit> submissions,
       NodeState state)
       implements CoordinatorMessage {}
 

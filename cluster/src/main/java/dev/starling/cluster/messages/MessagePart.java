@@ -1,11 +1,11 @@
 package dev.starling.cluster.messages;
 
-import dev.starling.actor.ControlMessage;
 import dev.starling.kryo.StarlingKryoSerializer;
 
 /**
  * A fragment of a message that is too large to send whole. Fragments must arrive in order, or the
- * message is dropped. Immutable by convention: the bytes are not copied.
+ * message is dropped. It is a {@link CoordinatorMessage} so that a gate can forward it. Immutable
+ * by convention: the bytes are not copied.
  *
  * @param message the id of the fragmented message
  * @param index position of this fragment, from 0
@@ -14,7 +14,7 @@ import dev.starling.kryo.StarlingKryoSerializer;
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record MessagePart(long message, int index, int count, byte[] bytes)
-    implements ControlMessage {
+    implements CoordinatorMessage {
   /**
    * Well below {@code maximum-frame-size}, so that other messages can pass between two fragments.
    */

@@ -2,20 +2,24 @@ package dev.starling.cluster.messages;
 
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
+import dev.starling.cluster.files.FileMessage.FileChunk;
 import dev.starling.cluster.measure.OwnProgress;
 import dev.starling.measure.LinkTotals;
 import dev.starling.measure.OwnVersions;
+import dev.starling.measure.RunProgress;
 import dev.starling.run.RunDescription;
 import java.util.Comparator;
 import java.util.List;
 
 /** The reporter's protocol: commands from the coordinator, and messages between reporters. */
 public interface ReporterMessage extends ControlMessage {
+  /** The name of the reporter's actor on each node. */
+  String ACTOR = "node-reporter";
 
   /**
    * The coordinator's whole state, sent once per second and after each change. A node stores the
    * newest one for a successor, works towards the plan, and answers with its {@link NodeState}.
-   * Each list but {@code waiting} has at most one element.
+   * Each list but {@code queue} has at most one element.
    *
    * @param term increases with each coordinator; a node ignores earlier ones
    * @param sequence increases within a term
@@ -24,7 +28,7 @@ public interface ReporterMessage extends ControlMessage {
    * @param backup the state of that run
    * @param plan the receiver's part in that run
    * @param outcome the last run, if none is in progress
-   * @param waiting the finished runs whose results the nodes must keep
+   * @param queue the run in progress, and then those that wait
    * @param isLast whether the cluster is to shut down after the run
    */
   record Sync(
@@ -35,7 +39,7 @@ public interface ReporterMessage extends ControlMessage {
       List<RunBackup> backup,
       List<NodePlan> plan,
       List<RunOutcome> outcome,
-      List<RunPart> waiting,
+      List<QueuedRun> queue,
       boolean isLast)
       implements ReporterMessage {
     public static final Comparator<Sync> BY_AGE =
@@ -44,7 +48,7 @@ public interface ReporterMessage extends ControlMessage {
     /** Returns a copy with the description that was omitted. */
     public Sync withRun(RunDescription known) {
       return new Sync(
-          term, sequence, coordinator, List.of(known), backup, plan, outcome, waiting, isLast);
+          term, sequence, coordinator, List.of(known), backup, plan, outcome, queue, isLast);
     }
 
     /** Returns the number of learners, with which the size of the message grows. */
@@ -58,6 +62,35 @@ public interface ReporterMessage extends ControlMessage {
    * Asks a node for its stored sync and its state, and to obey no coordinator of an earlier term.
    */
   record Recall(long term, ActorRef<CoordinatorMessage> coordinator) implements ReporterMessage {}
+
+  /** Carries the submission of a run that the latest {@link Sync} has in its queue. */
+  record Replicate(CoordinatorMessage.Submit submission) implements ReporterMessage {}
+
+  /** Asks a node for its {@link CoordinatorMessage.Replicated}, once per second. */
+  record ListRuns(ActorRef<CoordinatorMessage> replyTo) implements ReporterMessage {}
+
+  /** Carries a point of the learning curve, which every node stores. */
+  record CurvePoint(RunPart part, RunProgress progress) implements ReporterMessage {}
+
+  /**
+   * Requests a chunk of a file that the node stores of a run. A chunk shorter than {@link
+   * #MAX_BYTES} is the last, and a missing file is empty.
+   */
+  record ReadStored(String runId, String name, long offset, ActorRef<FileChunk> replyTo)
+      implements ReporterMessage {
+    public static final int MAX_BYTES = 1 << 18;
+
+    public ReadStored {
+      CoordinatorMessage.RunFile.requireName(name);
+    }
+  }
+
+  /**
+   * Lets the node delete the results of a finished run, which a client has fetched.
+   *
+   * @param missing the learners whose models the client did not get
+   */
+  record Release(RunPart part, List<Integer> missing) implements ReporterMessage {}
 
   /**
    * Requests a part of the state of a moving learner.

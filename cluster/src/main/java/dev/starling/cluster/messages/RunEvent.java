@@ -32,7 +32,16 @@ public sealed interface RunEvent extends ControlMessage {
     }
   }
 
-  /** The first event for a client that attaches to a run in progress. */
+  /**
+   * The run waits for its turn; sent once per second.
+   *
+   * @param place 1 if it is the next
+   * @param current the run in progress
+   * @param isReady whether the nodes need nothing more from the submitter
+   */
+  record Queued(int place, QueuedRun current, boolean isReady) implements RunEvent {}
+
+  /** The first event for a client that attaches to a run that has not ended. */
   record Following(String runId) implements RunEvent {}
 
   /** The requested run is not in progress, and the cluster does not have its results. */
@@ -71,7 +80,7 @@ public sealed interface RunEvent extends ControlMessage {
     double atSeconds();
   }
 
-  /** A stage has been assigned to a node, or a slow node has been excluded. */
+  /** A stage has been assigned to a node, a slow node excluded, or a node asked to leave. */
   record Placed(String text, double atSeconds) implements MembershipChange {}
 
   /** Links of a node have fallen silent, or work again. */

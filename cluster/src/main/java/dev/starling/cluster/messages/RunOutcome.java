@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * How a run ended. Every node stores a copy until the next run, or while the results wait.
+ * How a run ended. Every node stores a copy until the next run.
  *
  * @param client the program that has yet to confirm the final event; empty afterwards
  */

@@ -27,6 +27,7 @@ import java.util.Set;
  * @param nodes the nodes that remained at the end
  * @param nodeByLearner per learner, the index of its node, or -1
  * @param membershipEvents joins and departures before the end
+ * @param stoppedBy who has stopped the run; empty unless that was somebody other than the owner
  */
 @RecordBuilder
 public record RunResult(
@@ -40,7 +41,8 @@ public record RunResult(
     List<LearnerScore> test,
     List<ActorRef<ReporterMessage>> nodes,
     int[] nodeByLearner,
-    MembershipEvents membershipEvents)
+    MembershipEvents membershipEvents,
+    String stoppedBy)
     implements ControlMessage {
 
   public RunResult {

@@ -24,7 +24,6 @@ import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
-import dev.starling.cluster.messages.RunPart;
 import dev.starling.learning.Learner;
 import dev.starling.measure.LinkTable;
 import dev.starling.run.InputLogs;
@@ -175,17 +174,9 @@ public final class ClusterNode implements AutoCloseable {
    * @param listener receives the run's events on an actor thread
    */
   public void submit(RunDescription run, boolean isSealed, Consumer<RunEvent> listener) {
-    Consumer<RunEvent> releasing =
-        event -> {
-          if (event instanceof RunEvent.Finished) {
-            coordinator.tell(new CoordinatorMessage.Release(RunPart.of(run)));
-          }
-        };
     ActorRef<RunEvent> submitter =
         system.systemActorOf(
-            EventForwarder.create(releasing.andThen(listener)),
-            "submitter-" + UUID.randomUUID(),
-            Props.empty());
+            EventForwarder.create(listener), "submitter-" + UUID.randomUUID(), Props.empty());
     coordinator.tell(new CoordinatorMessage.Submit(run, isSealed, submitter));
   }
 
@@ -196,7 +187,7 @@ public final class ClusterNode implements AutoCloseable {
 
   /** Asks the coordinator to end a run early, with a result. */
   public void endRun(String runId) {
-    coordinator.tell(new CoordinatorMessage.EndRun(runId));
+    coordinator.tell(new CoordinatorMessage.EndRun(runId, ""));
   }
 
   /**

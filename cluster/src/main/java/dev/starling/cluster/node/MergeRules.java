@@ -52,19 +52,18 @@ final class MergeRules {
   }
 
   /**
-   * Compares two disjoint parts by what yielding would lose: a run in progress, or results that
-   * nobody has fetched. A part with neither yields to one with either, and a part with a run yields
-   * only to a part that continues the same run. Otherwise the smaller part yields. The two parts
-   * never both yield.
+   * Compares two disjoint parts by what yielding would lose. A part without a run in progress
+   * yields to one with a run, and a part with a run yields only to a part that continues the same
+   * run. Otherwise the smaller part yields. The two parts never both yield.
    */
   static Verdict byWork(ClusterStatus here, ClusterStatus there) {
     if (isRunning(here) && !here.runId().equals(there.runId())) {
       return Verdict.STAY;
     }
-    if (hasWork(here) == hasWork(there)) {
+    if (isRunning(here) == isRunning(there)) {
       return Verdict.BY_SIZE;
     }
-    return hasWork(here) || mayContinueLastRun(there, here) ? Verdict.STAY : Verdict.YIELD;
+    return isRunning(here) || mayContinueLastRun(there, here) ? Verdict.STAY : Verdict.YIELD;
   }
 
   /** A part that split off may still train a run that is over here. Joining would revive it. */
@@ -76,9 +75,5 @@ final class MergeRules {
 
   private static boolean isRunning(ClusterStatus part) {
     return !part.runId().isEmpty();
-  }
-
-  private static boolean hasWork(ClusterStatus part) {
-    return isRunning(part) || !part.waiting().isEmpty();
   }
 }

@@ -37,6 +37,7 @@ import java.util.concurrent.CompletionStage;
  * @param codeChoice the owner's choice for {@link #acceptsCode}; empty for the default
  * @param dataCache directory for the data that submitters send
  * @param dataCacheBytes the bound of this node's share of it; 0 forbids sent data
+ * @param results directory for unfetched results; empty for a temporary one
  * @param aeronDirectory directory for the media driver's files, preferably in memory
  * @param mtu size in bytes of the largest packet to another machine, including Aeron's header
  * @param transport the protocols that may carry frames to and from other machines
@@ -70,6 +71,7 @@ public record NodeSettings(
     Optional<Boolean> codeChoice,
     Path dataCache,
     long dataCacheBytes,
+    Optional<Path> results,
     Path aeronDirectory,
     int mtu,
     TransportChoice transport,
@@ -120,6 +122,7 @@ public record NodeSettings(
         .data(Optional.empty())
         .codeChoice(Optional.empty())
         .dataCache(DataCache.defaultRoot())
+        .results(Optional.empty())
         .aeronDirectory(EmbeddedDriver.defaultParent())
         .mtu(DataPlane.DEFAULT_UDP_MTU_BYTES)
         .transport(TransportChoice.AUTO)

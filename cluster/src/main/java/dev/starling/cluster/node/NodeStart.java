@@ -43,6 +43,7 @@ import dev.starling.cluster.placement.LearnerShards;
 import dev.starling.cluster.probe.ProbeResponder;
 import dev.starling.cluster.reporter.NodeContext;
 import dev.starling.cluster.reporter.NodeReporter;
+import dev.starling.cluster.reporter.ResultStore;
 import dev.starling.cluster.reporter.TableReader;
 import dev.starling.run.InputLogs;
 import dev.starling.run.NodeCapacity;
@@ -208,12 +209,13 @@ final class NodeStart {
                           settings.dataCache(),
                           settings.cluster() + "-" + settings.name(),
                           settings.dataCacheBytes())),
+                  new ResultStore(system, settings.results()),
                   settings.redactsErrors(),
                   inputLogs,
                   membership,
                   () -> cluster.manager().tell(Leave.create(cluster.selfMember().address())),
                   () -> NodeEnd.endAtOnce(system, CoordinatedShutdown.clusterLeavingReason()));
-          reporter = context.spawn(NodeReporter.create(parts), "node-reporter");
+          reporter = context.spawn(NodeReporter.create(parts), ReporterMessage.ACTOR);
           context.spawn(
               TableReader.create(system, settings.data(), parts.files()), TableMessage.READER);
           ActorRef<CoordinatorMessage> singleton =

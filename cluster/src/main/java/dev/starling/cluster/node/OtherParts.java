@@ -98,8 +98,7 @@ final class OtherParts {
     }
     MergeRules.Verdict verdict = MergeRules.byWork(here.get(), remoteStatus);
     if (verdict == MergeRules.Verdict.YIELD && Collections.disjoint(members, part)) {
-      SplitHealer.giveWay(
-          system, node, "another partition has a run or its results, and this one has none");
+      SplitHealer.giveWay(system, node, "another partition has a run, and this one has none");
     }
     return verdict == MergeRules.Verdict.BY_SIZE ? part : Set.of();
   }

@@ -15,23 +15,27 @@ import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.LearnerChange;
 import dev.starling.cluster.lane.LearnerImage;
 import dev.starling.cluster.lane.PreparedRun;
+import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.CoordinatorMessage;
-import dev.starling.cluster.messages.LinksRead;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunPart;
+import dev.starling.cluster.messages.StoredOutcome;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.LoadProgress;
 import dev.starling.learning.settings.Anneal;
+import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -62,10 +66,17 @@ final class LaneHost implements RunHost {
   private final Logger log;
   private final ErrorReports errors;
   private final StalenessExchange exchange;
-  private final KeptResults kept;
+  private final SerialExecutor prefetching;
+  private final ActorRef<ReporterMessage> self;
 
   /** The admitted learners whose actors have not taken their slots yet. */
   private final BitSet starting = new BitSet();
+
+  /** The queued runs whose results are to be stored. */
+  private final Set<RunPart> owned = new HashSet<>();
+
+  /** The run whose final models the lanes have; null without one. */
+  private RunPart ended;
 
   private Listener listener;
   private LoadProgress loading = new LoadProgress();
@@ -76,7 +87,6 @@ final class LaneHost implements RunHost {
   private BitSet live = new BitSet();
   private PeriodicReports reports;
   private boolean running;
-  private boolean hasEnded;
   private int connections;
 
   LaneHost(
@@ -91,7 +101,8 @@ final class LaneHost implements RunHost {
     exchange = new StalenessExchange(context.getSelf(), MessageParts.of(context.getSystem()));
     blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
     openingRoutes = new SerialExecutor(blocking);
-    kept = new KeptResults(blocking, log);
+    prefetching = new SerialExecutor(blocking);
+    self = context.getSelf();
   }
 
   StalenessExchange exchange() {
@@ -107,7 +118,6 @@ final class LaneHost implements RunHost {
     tasks.every(TELL_LOADING, this::tellLoading);
     tasks.every(START_AGAIN, () -> starting.stream().forEach(learner -> starter(learner).run()));
     starting.clear();
-    hasEnded = false;
     connections = 0;
     run = null;
     endReports();
@@ -137,7 +147,14 @@ final class LaneHost implements RunHost {
 
   private <T> CompletableFuture<T> load(Supplier<T> reader) {
     LoadProgress progress = loading;
-    return CompletableFuture.supplyAsync(() -> progress.during(reader), blocking);
+    return CompletableFuture.supplyAsync(
+        () ->
+            progress.during(
+                () -> {
+                  node.results().awaitFreeLanes();
+                  return reader.get();
+                }),
+        blocking);
   }
 
   private void tellLoading() {
@@ -150,6 +167,7 @@ final class LaneHost implements RunHost {
 
   private void onOpened(PreparedRun opened) {
     run = opened;
+    ended = null;
     opened.fetchCheckpointsWith(node.files()::fetchCheckpoint);
     loading = opened.loading();
     readiness = null;
@@ -357,24 +375,60 @@ final class LaneHost implements RunHost {
               accumulator,
               readiness.memory(),
               listener::report,
-              ended -> {
-                hasEnded = true;
-                done.accept(ended);
+              result -> {
+                ended = RunPart.of(run.description());
+                done.accept(result);
               })
           .begin(isUnfinished);
     }
   }
 
   @Override
-  public void keepResults() {
-    if (hasEnded) {
-      kept.keep(run, node);
+  public void retain(List<RunPart> queue) {
+    node.results().retain(queue);
+    owned.retainAll(queue);
+    node.files().retainPrefetched(queue.stream().map(RunPart::runId).toList());
+  }
+
+  @Override
+  public void accept(CoordinatorMessage.Submit submission, boolean isWaiting, Runnable ready) {
+    RunDescription next = submission.run();
+    owned.add(RunPart.of(next));
+    log.info("run {}: submitted by {}", next.id(), submission.owner());
+    node.results().addFiles(next.id(), submission.files());
+    if (isWaiting) {
+      String submitter = NodeAddress.text(submission.submitter().path().address());
+      prefetching
+          .run(() -> node.files().prefetch(next, submitter))
+          .thenAccept(
+              isComplete -> {
+                if (isComplete) {
+                  self.tell(new RunTasks.Task(ready));
+                }
+              });
     }
   }
 
   @Override
-  public void retainResults(List<RunPart> waiting) {
-    kept.retain(waiting);
+  public void keepResults(StoredOutcome outcome) {
+    boolean hasModels = outcome.node() >= 0 && RunPart.of(outcome.run()).equals(ended);
+    node.results().finish(outcome, hasModels ? Optional.of(run) : Optional.empty(), node);
+  }
+
+  @Override
+  public List<ClusterStatus.WaitingRun> results() {
+    return node.results().runs();
+  }
+
+  void onCurvePoint(ReporterMessage.CurvePoint point) {
+    if (run != null
+        && owned.contains(point.part())
+        && point.part().equals(RunPart.of(run.description()))) {
+      // The columns of memory describe a submitter.
+      MetricsRow.Memory unknown = new MetricsRow.Memory(Double.NaN, null);
+      node.results()
+          .addRow(point.part(), MetricsRow.of(point.progress(), run.description(), unknown));
+    }
   }
 
   @Override
@@ -411,30 +465,34 @@ final class LaneHost implements RunHost {
     tasks.ifOf(recorded.runId(), () -> exchange.hear(recorded, node.clock().nanoTime()));
   }
 
+  private boolean areOnLanes(String runId) {
+    return ended != null && ended.runId().equals(runId);
+  }
+
   void onReadLinks(ReporterMessage.ReadLinks read) {
-    if (!kept.read(
-        read.runId(), file -> read.replyTo().tell(new LinksRead(file.links(read.from()))))) {
+    if (areOnLanes(read.runId())) {
       exchange.answer(read);
+    } else {
+      node.results().answer(read);
     }
   }
 
   void onReadModel(ReporterMessage.ReadModel read) {
     int learner = read.learner();
-    if (kept.read(read.runId(), file -> read.replyTo().tell(file.model(learner, read.from())))) {
+    if (!areOnLanes(read.runId())) {
+      node.results().answer(read);
       return;
     }
-    if (run == null || !read.runId().equals(tasks.runId()) || !hasEnded) {
-      read.replyTo().tell(ModelPart.none(learner));
-      return;
-    }
-    tasks.whenDone(
-        node.laneOf(learner).parameters(learner, read.from(), ModelPart.MAX_PARAMETERS),
-        values ->
-            read.replyTo()
-                .tell(
-                    values == null
-                        ? ModelPart.none(learner)
-                        : new ModelPart(learner, read.from(), values)));
+    // Not as a task of the current run, which the next run would cancel.
+    node.laneOf(learner)
+        .parameters(learner, read.from(), ModelPart.MAX_PARAMETERS)
+        .thenAccept(
+            values ->
+                read.replyTo()
+                    .tell(
+                        values == null
+                            ? ModelPart.none(learner)
+                            : new ModelPart(learner, read.from(), values)));
   }
 
   private void giveUp(Throwable fault) {

@@ -32,6 +32,7 @@ import org.agrona.concurrent.NanoClock;
  * @param name the node's name, unique in the cluster
  * @param data locates the node's data
  * @param files fetches the files of a run that the node lacks
+ * @param results stores the results that no client has fetched
  * @param redactsErrors whether exception messages stay in the node's own log
  * @param inputLogs selects the learners whose inputs are recorded
  * @param membership cluster membership as this node observes it
@@ -48,6 +49,7 @@ public record NodeContext(
     NanoClock clock,
     NodeData data,
     NodeFiles files,
+    ResultStore results,
     boolean redactsErrors,
     InputLogs inputLogs,
     Membership membership,

@@ -5,16 +5,22 @@ import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.NodePlan;
 import dev.starling.cluster.messages.NodeState;
+import dev.starling.cluster.messages.QueuedRun;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
+import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunOutcome;
 import dev.starling.cluster.messages.RunPart;
+import dev.starling.cluster.messages.StoredOutcome;
 import dev.starling.cluster.messages.Timers;
 import dev.starling.run.RunDescription;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.agrona.concurrent.NanoClock;
 
@@ -37,8 +43,11 @@ public final class NodeProtocol {
   private final Timers timers;
   private final NanoClock clock;
 
-  /** The outcomes of the runs whose results wait, for a successor. Later syncs only name them. */
-  private final Map<RunPart, RunOutcome> waiting = new LinkedHashMap<>();
+  /** The submissions of the queued runs, for a successor. Syncs only name them. */
+  private final Map<RunPart, CoordinatorMessage.Submit> submissions = new LinkedHashMap<>();
+
+  /** The queued runs for which this node needs nothing more from their submitters. */
+  private final Set<RunPart> ready = new HashSet<>();
 
   private long term;
   private ActorRef<CoordinatorMessage> coordinator;
@@ -75,6 +84,14 @@ public final class NodeProtocol {
       onSync(sync);
     } else if (message instanceof ReporterMessage.Recall recall) {
       onRecall(recall);
+    } else if (message instanceof ReporterMessage.Replicate replicate) {
+      onSubmission(replicate.submission());
+    } else if (message instanceof ReporterMessage.ListRuns asked) {
+      asked
+          .replyTo()
+          .tell(
+              new CoordinatorMessage.Replicated(
+                  self, List.copyOf(submissions.keySet()), List.copyOf(ready), host.results()));
     } else if (run != null && message instanceof ReporterMessage.ReadState read) {
       run.learners().answer(read);
     } else if (run != null && message instanceof ReporterMessage.StatePart part) {
@@ -131,9 +148,42 @@ public final class NodeProtocol {
             term,
             isAccepted,
             Stream.ofNullable(kept).toList(),
-            List.copyOf(waiting.values()),
-            state()),
-        learners() + waiting.values().stream().mapToInt(RunOutcome::learners).sum());
+            List.copyOf(submissions.values()),
+            state()));
+  }
+
+  private void onSubmission(CoordinatorMessage.Submit submission) {
+    RunPart part = RunPart.of(submission.run());
+    int place = queue().indexOf(part);
+    if (place >= 0
+        && submissions.putIfAbsent(part, submission) == null
+        && !submission.owner().isEmpty()) {
+      host.accept(submission, place > 0, () -> ready.add(part));
+    }
+  }
+
+  private List<RunPart> queue() {
+    return kept == null ? List.of() : kept.queue().stream().map(QueuedRun::part).toList();
+  }
+
+  /** Stores the outcome of a run that {@code before} has queued, and so only once. */
+  private void keepResults(RunOutcome outcome, List<QueuedRun> before) {
+    Optional<RunDescription> description =
+        Stream.concat(
+                Stream.ofNullable(run).map(NodeRun::description),
+                submissions.values().stream().map(CoordinatorMessage.Submit::run))
+            .filter(each -> RunPart.of(each).equals(outcome.part()))
+            .findFirst();
+    RunEvent end = outcome.finalEvent();
+    int index = end instanceof RunEvent.Finished done ? done.result().nodes().indexOf(self) : -1;
+    before.stream()
+        .filter(queued -> queued.part().equals(outcome.part()) && !queued.owner().isEmpty())
+        .flatMap(
+            queued ->
+                description
+                    .map(known -> new StoredOutcome(known, queued.owner(), end, index))
+                    .stream())
+        .forEach(host::keepResults);
   }
 
   private void onSync(ReporterMessage.Sync sync) {
@@ -142,12 +192,16 @@ public final class NodeProtocol {
       return;
     }
     boolean isNewCoordinator = kept != null && kept.term() < sync.term();
+    List<QueuedRun> before = kept == null ? List.of() : kept.queue();
     term = sync.term();
     coordinator = sync.coordinator();
     kept = sync.run().size() < sync.backup().size() ? sync.withRun(run.description()) : sync;
-    sync.outcome().forEach(outcome -> waiting.put(outcome.part(), outcome));
-    waiting.keySet().retainAll(sync.waiting());
-    host.retainResults(sync.waiting());
+    sync.outcome().forEach(outcome -> keepResults(outcome, before));
+    if (!sync.queue().equals(before)) {
+      submissions.keySet().retainAll(queue());
+      ready.retainAll(queue());
+      host.retain(queue());
+    }
     if (sync.backup().isEmpty()) {
       onRunOver();
     } else {
@@ -170,9 +224,6 @@ public final class NodeProtocol {
 
   private void follow(RunDescription description, NodePlan plan, RunBackup backup) {
     if (run == null || !run.description().equals(description)) {
-      if (run != null && kept.waiting().contains(RunPart.of(run.description()))) {
-        host.keepResults();
-      }
       run = new NodeRun(description, this, host, clock);
       host.open(description, backup.secret(), run);
     }

@@ -71,6 +71,12 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
       host.onReadLinks(read);
     } else if (message instanceof ReporterMessage.ReadModel read) {
       host.onReadModel(read);
+    } else if (message instanceof ReporterMessage.CurvePoint point) {
+      host.onCurvePoint(point);
+    } else if (message instanceof ReporterMessage.ReadStored read) {
+      node.results().answer(read);
+    } else if (message instanceof ReporterMessage.Release release) {
+      node.results().release(release);
     } else if (message instanceof ReporterMessage.Leave leave) {
       onLeave(leave);
     } else {

@@ -4,9 +4,11 @@ import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.lane.LearnerChange;
 import dev.starling.cluster.lane.LearnerImage;
 import dev.starling.cluster.lane.ResumedLearner;
+import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.RunPart;
+import dev.starling.cluster.messages.StoredOutcome;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.run.AnnealVote;
@@ -71,11 +73,22 @@ public interface RunHost {
    */
   void stop(boolean isUnfinished, Consumer<CoordinatorMessage.NodeEnded> done);
 
-  /** Keeps the models and links of the run that has ended readable after the next {@link #open}. */
-  void keepResults();
+  /** Discards what it has of the runs that have left the queue without an outcome. */
+  void retain(List<RunPart> queue);
 
-  /** Discards the kept results of all runs but these. */
-  void retainResults(List<RunPart> waiting);
+  /**
+   * Stores the files of a submission.
+   *
+   * @param isWaiting whether also to download what the run will need from its submitter
+   * @param ready runs after that download, also if another run has been opened meanwhile
+   */
+  void accept(CoordinatorMessage.Submit submission, boolean isWaiting, Runnable ready);
+
+  /** Stores the end of a run, with the models and links if the lanes have them. */
+  void keepResults(StoredOutcome outcome);
+
+  /** Returns the finished runs that the node stores. */
+  List<ClusterStatus.WaitingRun> results();
 
   /** Writes a line about the run into the node's log. */
   void warn(String line);

@@ -1,5 +1,6 @@
 package dev.starling.cluster.reporter;
 
+import akka.actor.Address;
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -28,6 +29,7 @@ public final class TableReader {
   private final NodeFiles files;
   private final SerialExecutor reading;
   private LoadProgress latest = new LoadProgress();
+  private Address latestClient;
 
   private TableReader(ActorSystem<?> system, Optional<Path> folder, NodeFiles files) {
     this.system = system;
@@ -50,9 +52,11 @@ public final class TableReader {
 
   @SuppressWarnings("FutureReturnValueIgnored") // The client gets the outcome.
   private Behavior<TableMessage> onExecute(TableMessage.Execute asked) {
-    // A client asks for one chunk at a time, so an unfinished task is probably that of a client
-    // that is gone.
-    latest.cancel();
+    // A client asks for one chunk at a time, so it has given up its unfinished task.
+    if (asked.replyTo().path().address().equals(latestClient)) {
+      latest.cancel();
+    }
+    latestClient = asked.replyTo().path().address();
     LoadProgress progress = new LoadProgress();
     latest = progress;
     if (asked.task().work() instanceof TableTask.Predict predict

@@ -67,6 +67,7 @@ public final class FederationStatus {
         "",
         List.of(),
         false,
+        List.of(),
         List.of());
   }
 

@@ -51,8 +51,8 @@ class NodeGateTest {
     time.timePasses(NodeGate.TIMEOUT);
     assertThat(client.receiveMessage().seenBy()).isEqualTo("here");
     late.tell(status(""));
-    gate.tell(new CoordinatorMessage.StopNodes("a"));
-    coordinator.expectMessage(new CoordinatorMessage.StopNodes("a"));
+    gate.tell(new CoordinatorMessage.StopNodes("a", "alice"));
+    coordinator.expectMessage(new CoordinatorMessage.StopNodes("a", "alice"));
     client.expectNoMessage(Duration.ZERO);
   }
 
@@ -77,6 +77,7 @@ class NodeGateTest {
         seenBy,
         List.of(),
         false,
+        List.of(),
         List.of());
   }
 }

@@ -111,17 +111,19 @@ class CoordinatorSchedulesTest {
           .filter(learner -> result.hostOf(learner).equals(Optional.of(node.name + ":25520")))
           .forEach(learner -> homes.put(learner, node));
     }
-    assertThat(cluster.waitingRuns().contains("run"))
-        .as("listed while a node has a model")
-        .isEqualTo(!homes.isEmpty());
     if (!homes.isEmpty()) {
-      assertThat(((RunEvent.Finished) cluster.follow("run")).result().test())
-          .isEqualTo(result.test());
-      homes.forEach((learner, node) -> assertThat(node.modelsOf(part)).contains(learner));
+      assertThat(cluster.waitingRuns()).as("listed while a node has a model").contains("run");
     }
-    cluster.request(new CoordinatorMessage.Release(part));
-    cluster.await(
-        () -> cluster.staying().stream().noneMatch(node -> node.keptModels.containsKey(part)));
+    homes.forEach(
+        (learner, node) -> {
+          assertThat(node.keptModels.get(part)).contains(learner);
+          assertThat(((RunEvent.Finished) node.stored.get(part).finalEvent()).result().test())
+              .isEqualTo(result.test());
+        });
+    cluster.network.lossRate = 0;
+    cluster.network.lateRate = 0;
+    cluster.request(new CoordinatorMessage.Release(part, List.of()));
+    cluster.network.run(60);
     assertThat(cluster.waitingRuns()).doesNotContain("run");
   }
 

@@ -120,7 +120,7 @@ class RunCoordinatorTest {
     train(3);
     cluster.kill(first);
     cluster.await(() -> !cluster.members.contains(first));
-    cluster.request(new CoordinatorMessage.EndRun("run"));
+    cluster.request(new CoordinatorMessage.EndRun("run", ""));
 
     assertThat(cluster.awaitResult().end()).isEqualTo(RunEnd.STOPPED);
     assertThat(cluster.awaitResult().membershipEvents().missing())
@@ -137,7 +137,7 @@ class RunCoordinatorTest {
     train(3);
     first.askToLeave();
     network.run(10);
-    cluster.contact.tell(new CoordinatorMessage.EndRun("run"));
+    cluster.contact.tell(new CoordinatorMessage.EndRun("run", ""));
 
     assertThat(cluster.awaitResult().end()).isEqualTo(RunEnd.STOPPED);
   }
@@ -174,7 +174,7 @@ class RunCoordinatorTest {
   @ValueSource(doubles = {1, 4})
   void shouldLeaveTheShutdownToASuccessorDuringAndAfterTheRun(double seconds) {
     train(3);
-    cluster.request(new CoordinatorMessage.StopNodes(""));
+    cluster.request(new CoordinatorMessage.StopNodes("", VirtualNodes.OWNER));
     network.run(seconds);
     cluster.restartCoordinator();
     List<Object> sent = recordMessages();
@@ -203,7 +203,8 @@ class RunCoordinatorTest {
 
     assertThat(sent)
         .filteredOn(message -> !(message instanceof RunEvent.Contact))
-        .hasSize(60)
+        .as("and one listing of its runs")
+        .hasSize(120)
         .filteredOn(ReporterMessage.Sync.class::isInstance)
         .hasSize(30)
         .allMatch(sync -> ((ReporterMessage.Sync) sync).run().isEmpty());
@@ -237,7 +238,7 @@ class RunCoordinatorTest {
     train(3);
     second.reporter.tell(new ReporterMessage.Recall(99, network.actor("successor", answer -> {})));
     network.run(1);
-    cluster.request(new CoordinatorMessage.EndRun("run"));
+    cluster.request(new CoordinatorMessage.EndRun("run", ""));
     network.run(5);
 
     assertThat(cluster.members)

@@ -9,12 +9,14 @@ import dev.starling.cluster.lane.LearnerImage;
 import dev.starling.cluster.lane.ModelOrigin;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.measure.NodeStrength;
+import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.FaultKind;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunPart;
+import dev.starling.cluster.messages.StoredOutcome;
 import dev.starling.cluster.reporter.NodeProtocol;
 import dev.starling.cluster.reporter.RunHost;
 import dev.starling.cluster.seal.RunSecret;
@@ -31,6 +33,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,6 +69,8 @@ final class VirtualNode implements RunHost {
   final Map<Integer, Slot> slots = new TreeMap<>();
   final Set<Integer> everSaved = new HashSet<>();
   final Map<RunPart, Set<Integer>> keptModels = new HashMap<>();
+  final Map<RunPart, StoredOutcome> stored = new LinkedHashMap<>();
+  final List<String> opened = new ArrayList<>();
   final List<String> warnings = new ArrayList<>();
   NodeStrength strength = NodeStrength.UNKNOWN;
   int maxLearners = Integer.MAX_VALUE;
@@ -113,6 +118,10 @@ final class VirtualNode implements RunHost {
   private void receive(ReporterMessage message) {
     if (isAlive && isReachable) {
       protocol.receive(message);
+      if (message instanceof ReporterMessage.Release release) {
+        stored.remove(release.part());
+        keptModels.remove(release.part());
+      }
     }
   }
 
@@ -162,6 +171,7 @@ final class VirtualNode implements RunHost {
   public void open(RunDescription description, RunSecret secret, Listener next) {
     assertThat(cluster.secrets.computeIfAbsent(description.id(), id -> secret)).isEqualTo(secret);
     run = description;
+    opened.add(run.id());
     listener = next;
     slots.clear();
     rows.clear();
@@ -351,17 +361,26 @@ final class VirtualNode implements RunHost {
   }
 
   @Override
-  public void keepResults() {
-    keptModels.put(RunPart.of(run), Set.copyOf(slots.keySet()));
+  public void retain(List<RunPart> queue) {}
+
+  @Override
+  public void accept(CoordinatorMessage.Submit submission, boolean isWaiting, Runnable ready) {
+    whileAlive(0.1, ready);
   }
 
   @Override
-  public void retainResults(List<RunPart> waiting) {
-    keptModels.keySet().retainAll(waiting);
+  public void keepResults(StoredOutcome outcome) {
+    RunPart part = RunPart.of(outcome.run());
+    assertThat(stored.put(part, outcome)).as("an earlier outcome").isNull();
+    if (outcome.node() >= 0) {
+      assertThat(RunPart.of(run)).as("the run on the lanes").isEqualTo(part);
+      keptModels.put(part, Set.copyOf(slots.keySet()));
+    }
   }
 
-  Set<Integer> modelsOf(RunPart part) {
-    return RunPart.of(run).equals(part) ? slots.keySet() : keptModels.getOrDefault(part, Set.of());
+  @Override
+  public List<ClusterStatus.WaitingRun> results() {
+    return stored.values().stream().map(StoredOutcome::entry).toList();
   }
 
   @Override

@@ -37,6 +37,8 @@ import org.slf4j.helpers.NOPLogger;
  * the oldest.
  */
 final class VirtualNodes {
+  static final String OWNER = "alice";
+
   final VirtualNetwork network;
   final List<VirtualNode> members = new ArrayList<>();
   final List<RunEvent> events = new ArrayList<>();
@@ -228,7 +230,7 @@ final class VirtualNodes {
     events.clear();
     end = null;
     client = network.actor("client", this::onEvent);
-    request(new CoordinatorMessage.Submit(run, true, client));
+    request(new CoordinatorMessage.Submit(run, true, client, OWNER, true, List.of()));
     await(() -> members.stream().allMatch(VirtualNode::knowsRun));
   }
 
@@ -265,16 +267,17 @@ final class VirtualNodes {
     return status().waiting().stream().map(ClusterStatus.WaitingRun::runId).toList();
   }
 
-  RunEvent follow(String runId) {
-    return ask(follower -> new CoordinatorMessage.Follow(runId, 0, follower));
-  }
-
   /** Starts a short run that nobody follows. */
   void submitDetached(String runId) {
     assertThat(status().runId()).isEmpty();
     request(
         new CoordinatorMessage.Submit(
-            describe(2, 5, 0, List.of()).withId(runId), true, network.actor("gone", event -> {})));
+            describe(2, 5, 0, List.of()).withId(runId),
+            true,
+            network.actor("gone", event -> {}),
+            OWNER,
+            true,
+            List.of()));
     await(() -> secrets.containsKey(runId));
   }
 

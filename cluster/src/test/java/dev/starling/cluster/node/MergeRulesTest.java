@@ -10,7 +10,6 @@ import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.membership.NodeIdentity;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.summary.NodeDeparture;
-import dev.starling.summary.RunEnd;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,10 +22,10 @@ class MergeRulesTest {
   private static final ClusterStatus WITH_RESULTS = part("finished", "", true);
 
   @Test
-  void shouldLetAnIdlePartYieldToARunOrToUnfetchedResults() {
-    for (ClusterStatus busy : List.of(RUNNING, WITH_RESULTS)) {
-      assertThat(MergeRules.byWork(IDLE, busy)).isEqualTo(YIELD);
-      assertThat(MergeRules.byWork(busy, IDLE)).isEqualTo(STAY);
+  void shouldLetAnIdlePartYieldToARunAlsoIfItStoresResults() {
+    for (ClusterStatus idle : List.of(IDLE, WITH_RESULTS)) {
+      assertThat(MergeRules.byWork(idle, RUNNING)).isEqualTo(YIELD);
+      assertThat(MergeRules.byWork(RUNNING, idle)).isEqualTo(STAY);
     }
   }
 
@@ -35,12 +34,6 @@ class MergeRulesTest {
     for (ClusterStatus part : List.of(IDLE, RUNNING, WITH_RESULTS)) {
       assertThat(MergeRules.byWork(part, part)).isEqualTo(BY_SIZE);
     }
-  }
-
-  @Test
-  void shouldNeverEndARunForAPartWithoutOne() {
-    assertThat(MergeRules.byWork(RUNNING, WITH_RESULTS)).isEqualTo(STAY);
-    assertThat(MergeRules.byWork(WITH_RESULTS, RUNNING)).isEqualTo(BY_SIZE);
   }
 
   @Test
@@ -57,7 +50,7 @@ class MergeRulesTest {
   void shouldNotJoinTheRemainderOfARunThatHasEndedHere() {
     ClusterStatus afterSplit = part("idle", "", false, "running", "finished");
     assertThat(MergeRules.byWork(afterSplit, RUNNING)).isEqualTo(STAY);
-    assertThat(MergeRules.byWork(afterSplit, WITH_RESULTS)).isEqualTo(YIELD);
+    assertThat(MergeRules.byWork(afterSplit, WITH_RESULTS)).isEqualTo(BY_SIZE);
     assertThat(MergeRules.byWork(part("idle", "", false, "other"), RUNNING)).isEqualTo(YIELD);
   }
 
@@ -106,6 +99,9 @@ class MergeRulesTest {
         "",
         List.of(),
         false,
-        hasResults ? List.of(new ClusterStatus.WaitingRun("old", 1, RunEnd.UPDATES)) : List.of());
+        hasResults
+            ? List.of(new ClusterStatus.WaitingRun("old", "alice", 1, "updates"))
+            : List.of(),
+        List.of());
   }
 }

@@ -11,6 +11,7 @@ import dev.starling.measure.LinkTable;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.RunEnd;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -98,6 +99,7 @@ class RunFollowedByAnotherTest {
         submitted.events.clear();
         comes.submit(paced("next", UNTIL_STOPPED), submitted.events::add);
         submitted.awaitUpdates(1);
+        TestRun.awaitStatus(comes, "the stored results", status -> !status.waiting().isEmpty());
         assertThat(comes.status().waiting())
             .extracting(ClusterStatus.WaitingRun::runId)
             .containsExactly("ended");
@@ -105,7 +107,8 @@ class RunFollowedByAnotherTest {
         assertThat(modelsOf(kept, comes)).usingRecursiveComparison().isEqualTo(models);
         assertThat(comes.readLinks(paced("ended", 60), kept)).isEqualTo(links);
 
-        comes.release(paced("ended", 60));
+        comes.release(paced("ended", 60), List.of());
+        TestRun.awaitStatus(comes, "the release", status -> status.waiting().isEmpty());
         assertThat(comes.follow("ended", 0, followed.events::add))
             .isEqualTo(new RunEvent.Unknown("ended"));
         comes.endRun("next");

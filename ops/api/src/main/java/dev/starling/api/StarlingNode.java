@@ -90,8 +90,9 @@ public final class StarlingNode implements AutoCloseable {
 
   /**
    * Submits a training to the cluster and returns immediately. Trainings submitted to one node run
-   * one at a time, in submission order. A training fails if the cluster is busy with one from
-   * another node or from {@code starling train}.
+   * one at a time, in submission order. A training waits in the cluster's queue while that is busy
+   * with runs from other nodes or from {@code starling train}, and {@link Training#stop} takes it
+   * out.
    *
    * @throws IllegalArgumentException if the plan is invalid; the message gives the reason in one
    *     line

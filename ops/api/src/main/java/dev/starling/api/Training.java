@@ -280,7 +280,8 @@ public final class Training {
    *
    * @throws CancellationException if the training was stopped, or its node closed, before it had a
    *     result
-   * @throws StarlingException if the training failed or the wait was interrupted
+   * @throws StarlingException if the training failed, another user stopped it, or the wait was
+   *     interrupted
    */
   public TrainingResult await() {
     try {

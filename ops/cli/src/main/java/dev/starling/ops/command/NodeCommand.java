@@ -48,6 +48,7 @@ import dev.starling.timeline.Timeline;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.agrona.concurrent.SystemEpochClock;
@@ -433,6 +434,15 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
     return count;
   }
 
+  /** Follows the XDG Base Directory Specification, which says to ignore a relative path. */
+  private static Path resultsOf(String clusterName, String nodeName) {
+    Map<String, String> environment = System.getenv();
+    Path given = Path.of(environment.getOrDefault("XDG_STATE_HOME", ""));
+    String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
+    return (given.isAbsolute() ? given : Path.of(home, ".local", "state"))
+        .resolve(Path.of("starling", "results", clusterName, nodeName.replaceAll("[^\\w-]", "_")));
+  }
+
   private long dataCacheBytes() {
     try {
       return ConfigValueFactory.fromAnyRef(dataCacheSize)
@@ -480,7 +490,8 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
         advertised().map(AdvertisedAddress::control).orElse(new HostPort(host, Math.max(1, port)));
     Optional<LaneCount> byDefault =
         lanes == null ? Optional.of(defaultLanes(clusterName, host)) : Optional.empty();
-    return NodeSettings.builder(clusterName, name == null ? address.toString() : name, host)
+    String nodeName = name == null ? address.toString() : name;
+    return NodeSettings.builder(clusterName, nodeName, host)
         .port(port)
         .dataPort(dataPort())
         .lanes(byDefault.map(LaneCount::lanes).orElse(lanes))
@@ -490,6 +501,10 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
         .codeChoice(Optional.ofNullable(submittedCode).map(SubmittedCode.ACCEPT::equals))
         .dataCache(dataCache == null ? DataCache.defaultRoot() : dataCache)
         .dataCacheBytes(dataCacheBytes())
+        // Only a node that comes back under the same name could find its results again.
+        .results(
+            Optional.of(resultsOf(clusterName, nodeName))
+                .filter(any -> !endsWithInput && (name != null || port != 0)))
         .awaitsSeeds(!endsWithInput)
         .aeronDirectory(driverParent())
         .mtu(transport.mtuBytes().orElseGet(() -> UdpMtu.ofInterface(host)))

@@ -4,6 +4,7 @@ import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.joining.SiteFoundException;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.cluster.messages.QueuedRun;
 import dev.starling.ops.nodes.LeavingNode;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.sites.KnownSites;
@@ -16,6 +17,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code starling stop}: stops the run or the nodes of a long-running cluster. */
 @Command(
@@ -23,16 +25,25 @@ import picocli.CommandLine.Option;
     header = "Stops a cluster's run, or shuts down its nodes.",
     description = {
       "",
-      "Without options, stops the current run as if it had reached its time limit; the"
-          + " run still produces results. With --node or --all-nodes, nodes leave the cluster"
-          + " and their processes exit. Among sites, only its submitter can stop a run, and"
-          + " only its own certificate a site.",
+      "Stops a run as if it had reached its time limit, so that it still produces results, or takes it out of the queue. With --node or --all-nodes, nodes leave the cluster and their processes exit. Among sites, only its submitter can stop a run, and only its own certificate a site.",
       ""
     },
     abbreviateSynopsis = true)
 public final class StopCommand extends BaseCommand implements Runnable {
 
   @Mixin private ClusterOption cluster;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "RUN_ID",
+      description = "A run that 'starling status' lists. Default: the run in progress.")
+  private String runId = "";
+
+  @Option(
+      names = "--force",
+      description =
+          "Also stops another owner's run, or the nodes under it. The owner is told who did it.")
+  private boolean force;
 
   @ArgGroup private What what = new What();
 
@@ -45,12 +56,17 @@ public final class StopCommand extends BaseCommand implements Runnable {
                 + " without it.")
     private String node = "";
 
-    @Option(names = "--all-nodes", description = "Shuts down the whole cluster and stops its run.")
+    @Option(
+        names = "--all-nodes",
+        description = "Shuts down the whole cluster and stops all its runs.")
     private boolean allNodes;
   }
 
   @Override
   public void run() {
+    if (!runId.isEmpty() && (what.allNodes || !what.node.isEmpty())) {
+      throw new IllegalArgumentException("name either a run or nodes to stop, not both");
+    }
     try (ClusterClient client = cluster.connect()) {
       client.onWait(() -> console.people().println(ClusterOption.WAITING));
       ClusterStatus status = client.awaitCoordinator();
@@ -60,7 +76,7 @@ public final class StopCommand extends BaseCommand implements Runnable {
                 .formatted(status.runId()));
       }
       if (what.allNodes) {
-        client.endRun("");
+        status.queue().forEach(run -> requireOwn(run, client));
         client.stopNodes("");
         say(
             "asked "
@@ -69,14 +85,32 @@ public final class StopCommand extends BaseCommand implements Runnable {
                 + (status.runId().isEmpty() ? "" : ", with the results of run " + status.runId()));
       } else if (!what.node.isEmpty()) {
         letLeave(nodeCalled(what.node, status), status, client);
-      } else if (status.runId().isEmpty()) {
+      } else if (runId.isEmpty() && status.runId().isEmpty()) {
         say("no run is in progress");
       } else {
-        client.endRun(status.runId());
-        say("asked run " + status.runId() + " to stop");
+        String id = runId.isEmpty() ? status.runId() : runId;
+        requireOwn(status.queued(id).orElseThrow(this::unknownRun), client);
+        client.stopRun(id);
+        say("asked run " + id + (id.equals(status.runId()) ? " to stop" : " to leave the queue"));
       }
     } catch (SiteFoundException site) {
       stopAmongSites();
+    }
+  }
+
+  private IllegalArgumentException unknownRun() {
+    return new IllegalArgumentException(
+        "run "
+            + runId
+            + " is neither in progress nor queued: see starling status "
+            + cluster.text());
+  }
+
+  private void requireOwn(QueuedRun run, ClusterClient client) {
+    if (!force && !run.owner().isEmpty() && !run.owner().equals(client.owner())) {
+      throw new IllegalArgumentException(
+          "run %s belongs to %s, and you are %s: add --force to go ahead, and its owner will be told"
+              .formatted(run.part().runId(), run.owner(), client.owner()));
     }
   }
 
@@ -86,6 +120,9 @@ public final class StopCommand extends BaseCommand implements Runnable {
           PolicyRule.STOP, "each site is stopped with its own certificate: use --node NAME");
     }
     try (KnownSites sites = cluster.sites()) {
+      if (!runId.isEmpty() && !runId.equals(sites.status().runId())) {
+        throw unknownRun();
+      }
       if (what.node.isEmpty()) {
         SortedSet<String> runs = sites.stopRuns();
         say(
@@ -105,7 +142,11 @@ public final class StopCommand extends BaseCommand implements Runnable {
         status.nodes().stream()
             .filter(node -> node.isReachable() && !node.address().equals(leaving.address()))
             .findFirst();
-    client.stopNodes(leaving.address());
+    status.queue().stream()
+        .limit(other.isEmpty() ? Long.MAX_VALUE : 1)
+        .forEach(run -> requireOwn(run, client));
+    // No node could take over from the last one, so its runs end with their results.
+    client.stopNodes(other.isEmpty() && !status.queue().isEmpty() ? "" : leaving.address());
     if (other.isEmpty()) {
       say("asked node " + leaving.name() + " to shut down; it is the last node of its cluster");
       return;

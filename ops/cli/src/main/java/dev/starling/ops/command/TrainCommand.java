@@ -80,6 +80,7 @@ import picocli.CommandLine.Option;
       "  starling train --data csv:mine.csv --optimizer momentum --step-size 0.03",
       "  starling train --cluster 10.0.0.1 --learners 48",
       "  starling train --cluster 10.0.0.1 --data mine.csv --send-data",
+      "  starling train --cluster 10.0.0.1 --seconds 3600 --detach",
       "  starling train --cluster 10.0.0.1 --placement local --data csv:held-out.csv",
       "  starling train --cluster 10.0.0.1 --sites --target disease",
       "  starling train --clock paced --seconds 60 --set 'churn.events=20s join 8-15'",
@@ -150,6 +151,17 @@ public final class TrainCommand extends TrainingCommand {
             "Sends the files of --data, --validation and --test to the nodes that lack them. The nodes keep them in a cache. Not for --sites or --placement local.")
     private boolean sendsData;
 
+    @Option(
+        names = "--detach",
+        description =
+            "Prints the run's id and exits once the nodes have all that they need, also if the run is queued. 'starling fetch' gets the results.")
+    private boolean detaches;
+
+    @Option(
+        names = "--no-wait",
+        description = "Fails if the cluster is busy. Default: the run waits for its turn.")
+    private boolean refusesToWait;
+
     Optional<TlsSettings> identity(RunConfig config) {
       return tls == null ? ControlTls.of(config) : Optional.of(tls.settings());
     }
@@ -169,6 +181,9 @@ public final class TrainCommand extends TrainingCommand {
               config.akka());
       if (seal == Seal.OFF) {
         client.leaveFramesOpen();
+      }
+      if (refusesToWait) {
+        client.refuseToWait();
       }
       return client;
     }
@@ -260,8 +275,6 @@ public final class TrainCommand extends TrainingCommand {
       // Reading would take processor time and memory from a run in progress.
       if (status.runId().isEmpty()) {
         workers = cluster.tableWorkers(nodes.stream().map(ClusterStatus.NodeStatus::address));
-      } else if (!options.isDryRun()) {
-        RemoteTrainer.requireIdle(status);
       }
     } catch (NodeException unreachable) {
       if (!options.isDryRun()) {
@@ -299,6 +312,9 @@ public final class TrainCommand extends TrainingCommand {
     if (standing.sendsData) {
       throw new IllegalArgumentException(
           "--send-data cannot be combined with --sites: each site trains on its own table");
+    }
+    if (standing.detaches) {
+      throw new IllegalArgumentException("--detach cannot be combined with --sites");
     }
     SitesRequest request = options.sitesRequest(selection.selection());
     console.warn(request.config().own().warnings(RunCommand.SITES));
@@ -388,6 +404,10 @@ public final class TrainCommand extends TrainingCommand {
             refused.kind());
       }
       boolean isActive = answer instanceof RunEvent.Following;
+      if (isActive && standing.detaches) {
+        console.result().println(request.run().id());
+        return ExitCode.OK.number();
+      }
       console.note(
           run
               + (isActive
@@ -427,6 +447,9 @@ public final class TrainCommand extends TrainingCommand {
     TrainingRun run = newRun(withSender(request), trainer);
     if (standing != null) {
       run.nameCluster(ClusterOption.text(standing.node, standing.name));
+      if (standing.detaches && trainer instanceof RemoteTrainer) {
+        run.detach();
+      }
     }
     return run.execute().number();
   }

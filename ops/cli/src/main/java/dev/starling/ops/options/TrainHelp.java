@@ -27,6 +27,8 @@ public final class TrainHelp {
           "--tls-authority",
           "--seal",
           "--send-data",
+          "--detach",
+          "--no-wait",
           "--sites",
           "--only-sites",
           "--min-sites",

@@ -31,6 +31,7 @@ class ClusterPageTest {
           "",
           List.of(),
           false,
+          List.of(),
           List.of());
 
   private final BlockingQueue<String> stopped = new LinkedBlockingQueue<>();

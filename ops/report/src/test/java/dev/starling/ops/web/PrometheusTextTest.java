@@ -68,7 +68,7 @@ class PrometheusTextTest {
     board.add(
         new ClusterStatus(
             nodes, lost, "", "", 4, 1, List.of(), List.of(), List.of(), "", List.of(), false,
-            List.of()));
+            List.of(), List.of()));
     assertThat(linesOf(board))
         .contains(
             "starling_node_up{address=\"host:1\",node=\"ward \\\"3\\\"\"} 1.0",

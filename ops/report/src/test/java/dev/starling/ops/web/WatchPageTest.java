@@ -67,6 +67,7 @@ class WatchPageTest {
               "",
               List.of(),
               false,
+              List.of(),
               List.of()));
       browser.await("document.querySelector('#phase').textContent.includes('61 % done')");
       browser.await("document.querySelectorAll('.node.unwell').length === 2");

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.cluster.messages.QueuedRun;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.NodeReport;
@@ -37,9 +38,18 @@ public final class StatusJson {
                   waiting
                       .addObject()
                       .put("id", run.runId())
+                      .put("owner", run.owner())
                       .put("seconds", run.seconds())
-                      .put("exit", run.end().label()));
+                      .put("exit", run.exit()));
     }
+    status.queue().stream()
+        .skip(1)
+        .forEach(
+            run ->
+                root.withArray("queue")
+                    .addObject()
+                    .put("id", run.part().runId())
+                    .put("owner", run.owner()));
     ArrayNode departures = root.putArray("departures");
     status.departures().stream().map(NodeDeparture::text).forEach(departures::add);
     TransportSummary transport = status.transport();
@@ -73,6 +83,11 @@ public final class StatusJson {
         .put("phase", status.phase().toLowerCase(Locale.ROOT))
         .put("learners", status.learners())
         .put("learnersLive", status.learnersLive());
+    status
+        .queued(status.runId())
+        .map(QueuedRun::owner)
+        .filter(owner -> !owner.isEmpty())
+        .ifPresent(owner -> json.put("owner", owner));
     put(json, "stalenessTarget", status.stalenessTarget());
     for (RunProgress now : status.progress()) {
       put(json, "seconds", now.elapsedSeconds());

@@ -7,6 +7,7 @@ import static dev.starling.summary.NumberFormats.share;
 
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.cluster.messages.QueuedRun;
 import dev.starling.data.text.TextCell;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LearnerDiagnosis;
@@ -38,12 +39,11 @@ public final class StatusText {
     for (ClusterStatus.WaitingRun run : status.waiting()) {
       facts.topic("waiting");
       facts.add(
-          "results of run %s: trained for %s, stop reason: %s",
-          run.runId(), NumberFormats.clock(run.seconds()), run.end().label());
+          "results of run %s of %s: trained for %s, stop reason: %s",
+          run.runId(), run.owner(), NumberFormats.clock(run.seconds()), run.exit());
     }
     if (!status.waiting().isEmpty()) {
-      facts.add("fetch them with: starling train --resume RUN_DIR %s", clusterOptions);
-      facts.add("RUN_DIR is the run's directory on the machine that submitted it");
+      facts.add("fetch them with: starling fetch RUN_ID %s", clusterOptions);
     }
     if (status.runId().isEmpty()) {
       return nodes + facts.text() + "no run is active\n";
@@ -54,10 +54,19 @@ public final class StatusText {
         status.runId(),
         NumberFormats.learners(status.learners()),
         status.phase().toLowerCase(Locale.ROOT));
+    status
+        .queued(status.runId())
+        .map(QueuedRun::owner)
+        .filter(owner -> !owner.isEmpty())
+        .ifPresent(owner -> facts.add("submitted by %s", owner));
     status.progress().forEach(now -> addProgress(now, status, facts));
     TransportText.add(status.transport(), facts);
     status.departures().forEach(gone -> facts.put("departed", gone.text()));
     status.outages().forEach(outages -> facts.put("outages", outages.text()));
+    for (int place = 1; place < status.queue().size(); place++) {
+      QueuedRun run = status.queue().get(place);
+      facts.put("queued", place + ": run " + run.part().runId() + " of " + run.owner());
+    }
     return nodes + facts.text();
   }
 

@@ -49,6 +49,24 @@ public record TrainRequest(
     others = List.copyOf(others);
   }
 
+  /** Returns the request that writes the results of a run that has ended on a cluster. */
+  public static TrainRequest toFetch(EarlierRun run, boolean json) {
+    String id = run.run().id();
+    return TrainRequestBuilder.builder()
+        .config(run.config())
+        .run(run.run())
+        .directory(run.directory().root())
+        .json(json)
+        .quiet(true)
+        .name(id)
+        .others(List.of())
+        .command("starling fetch " + id)
+        .web(Optional.empty())
+        .timeline(Optional.empty())
+        .begun(run)
+        .build();
+  }
+
   /** Returns the request as it suits the hardware; see {@link RunConfig#on}. */
   public TrainRequest on(Supplier<Hardware> hardware) {
     if (!config.followsHardware()) {

@@ -22,26 +22,28 @@ import java.util.stream.Collectors;
  * @param hashes identify a simulation; empty in real time, where no two runs are equal
  * @param draws hashes of the seeded draws in real time; empty in a simulation, whose {@code hashes}
  *     cover them
+ * @param stoppedBy as in {@link RunResult}
  */
 public record Outcome(
     RunMeasurements measured,
     Optional<RunHashes> hashes,
     Optional<DrawHashes> draws,
-    Optional<TestPredictions> predictions) {
-  private Outcome(
-      RunMeasurements measured, Optional<RunHashes> hashes, Optional<DrawHashes> draws) {
-    this(measured, hashes, draws, Optional.empty());
-  }
+    Optional<TestPredictions> predictions,
+    String stoppedBy) {
 
   /** Returns a copy with the saved model's predictions for the test set of a sharded table. */
   public Outcome with(TestPredictions ofSavedModel) {
-    return new Outcome(measured, hashes, draws, Optional.of(ofSavedModel));
+    return new Outcome(measured, hashes, draws, Optional.of(ofSavedModel), stoppedBy);
   }
 
   /** Returns the outcome of a simulation. */
   public static Outcome of(VirtualOutcome simulated) {
     return new Outcome(
-        simulated.measured(), Optional.of(RunHashes.of(simulated)), Optional.empty());
+        simulated.measured(),
+        Optional.of(RunHashes.of(simulated)),
+        Optional.empty(),
+        Optional.empty(),
+        "");
   }
 
   /** Returns the outcome of a run in real time, from the coordinator's result. */
@@ -72,7 +74,8 @@ public record Outcome(
             || run.checkpoints().isResumed()
             || run.churn().changesLearners();
     DrawHashes draws = DrawHashes.of(last.totals(), last.learners(), run.learners(), haveMoved);
-    return new Outcome(measured, Optional.empty(), Optional.of(draws));
+    return new Outcome(
+        measured, Optional.empty(), Optional.of(draws), Optional.empty(), result.stoppedBy());
   }
 
   private static RunMeasurements.Host host(RunResult result) {

@@ -16,7 +16,7 @@ import java.util.List;
  * RunSummariser} derives the measured keys; this class adds the sections that need the metrics
  * rows, the request or the saved model.
  */
-record SummaryJsonWriter(
+public record SummaryJsonWriter(
     TrainRequest request,
     RunDirectory directory,
     Outcome outcome,
@@ -24,6 +24,16 @@ record SummaryJsonWriter(
     RunEvaluator evaluator) {
   /** The threshold of {@code accuracy.worstSecondsTo80}. */
   private static final double GOOD_ACCURACY = 0.8;
+
+  /**
+   * Returns the sections that need neither the data nor the configuration.
+   *
+   * @param baselines null if they have not been computed
+   */
+  public static RunSummary measured(Outcome outcome, MetricsSeries metrics, Baselines baselines) {
+    return RunSummariser.summarise(
+        outcome.measured(), Versions.starling(), metrics.worstSecondsTo(GOOD_ACCURACY), baselines);
+  }
 
   /**
    * Replaces the file atomically, and returns what was written.
@@ -36,12 +46,7 @@ record SummaryJsonWriter(
             .map(each -> new Notice(each.key(), each.value(), each.reason()))
             .toList();
     RunSummary measured =
-        RunSummariser.summarise(
-                outcome.measured(),
-                Versions.starling(),
-                metrics.worstSecondsTo(GOOD_ACCURACY),
-                baselines)
-            .toBuilder()
+        measured(outcome, metrics, baselines).toBuilder()
             .settling(SettlingAnalysis.analyse(metrics.rows(), request.run()))
             .notices(notices.isEmpty() ? null : notices)
             .resumed(request.resumed().orElse(null))

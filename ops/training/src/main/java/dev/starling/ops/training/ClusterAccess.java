@@ -6,6 +6,8 @@ import dev.starling.cluster.messages.RunResult;
 import dev.starling.measure.LinkTable;
 import dev.starling.run.RunDescription;
 import dev.starling.run.shard.TableWorkers;
+import dev.starling.rundir.RunDirectory;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -14,8 +16,8 @@ import java.util.function.Consumer;
  */
 interface ClusterAccess {
 
-  /** Submits a run; {@code listener} receives its events, on any thread. */
-  void submit(RunDescription run, Consumer<RunEvent> listener);
+  /** Submits the run of a directory; {@code listener} receives its events, on any thread. */
+  void submit(RunDescription run, RunDirectory directory, Consumer<RunEvent> listener);
 
   /** Asks the run to stop early and still produce a result. */
   void endRun(String runId);
@@ -29,8 +31,12 @@ interface ClusterAccess {
   /** Passes each learner's model to {@code models}. Call after the run has finished. */
   void readModels(RunResult result, LearnerModels models);
 
-  /** Lets a long-running cluster discard the results of a run, once its models are written. */
-  default void release(RunDescription run) {}
+  /**
+   * Lets a long-running cluster delete the results of a run, once its models are written.
+   *
+   * @param missing the learners whose models could not be read
+   */
+  default void release(RunDescription run, List<Integer> missing) {}
 
   /** Returns the other machines that can read a sharded table after the run. */
   default TableWorkers tableWorkers(RunResult result) {

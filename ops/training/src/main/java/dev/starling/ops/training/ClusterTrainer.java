@@ -133,7 +133,7 @@ public record ClusterTrainer(
 
   private record OwnNode(ClusterNode node) implements ClusterAccess {
     @Override
-    public void submit(RunDescription run, Consumer<RunEvent> listener) {
+    public void submit(RunDescription run, RunDirectory directory, Consumer<RunEvent> listener) {
       node.submit(run, listener);
     }
 

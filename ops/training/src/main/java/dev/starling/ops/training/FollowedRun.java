@@ -8,6 +8,7 @@ import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.ProcessMemory;
+import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.AbsenceDiagnosis;
 import dev.starling.ops.results.Outcome;
@@ -19,6 +20,7 @@ import dev.starling.run.shard.TableWorkers;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.NpyFile;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -37,6 +39,7 @@ final class FollowedRun implements AutoCloseable {
   private final LiveView view;
   private final Console console;
   private Runnable startNotice = () -> {};
+  private String shownPlace = "";
 
   FollowedRun(TrainRequest request, Console console, Interruption interruption) {
     this.request = request;
@@ -47,8 +50,8 @@ final class FollowedRun implements AutoCloseable {
     view = new LiveView(console, run, request.quiet(), request.verbose());
   }
 
-  /** Sets a callback that prints a line when training starts. */
-  void onBegun(Runnable notice) {
+  /** Sets a callback that runs once, when the run no longer needs this process. */
+  void onAccepted(Runnable notice) {
     startNotice =
         () -> {
           view.end();
@@ -72,7 +75,7 @@ final class FollowedRun implements AutoCloseable {
       RunObserver rows,
       Consumer<Outcome> finished)
       throws InterruptedException {
-    place.submit(assembly.description(), this::onEvent);
+    place.submit(assembly.description(), directory, this::onEvent);
     follow(assembly, place, directory, rows, finished);
   }
 
@@ -104,41 +107,26 @@ final class FollowedRun implements AutoCloseable {
             place.endRun(run.id());
           }
         });
-    follower.onBegun(
+    follower.onQueued(
+        queued -> {
+          showPlace(queued);
+          if (interruption.isRequested()) {
+            place.endRun(run.id());
+          }
+        });
+    follower.onAccepted(
         () -> {
           startNotice.run();
-          // Until training starts, the nodes may need files from this process.
           interruption.allowExitOnHangUp();
         });
     view.countEpochs(assembly.epochsPerUpdate());
-    RunResult result =
-        follower.follow(
-            progress -> {
-              rows.onProgress(progress);
-              rows.accept(MetricsRow.of(progress, run, ProcessMemory.now()));
-              view.show(progress);
-              if (interruption.isRequested()) {
-                // Repeat the request: the first may have arrived before the coordinator knew the
-                // run.
-                place.endRun(run.id());
-              }
-            },
-            event -> {
-              rows.onEvent(event.atSeconds(), event.text());
-              view.tell(event);
-            },
-            share -> {
-              String how =
-                  "evaluating every learner's model: %d %%".formatted(Math.round(PERCENT * share));
-              rows.onPhase(how);
-              view.show(how, share);
-            });
+    RunResult result = awaitResult(place, rows);
     interruption.note();
     LearnerModels models = new LearnerModels(directory, run.stages());
     RunResult scored = result;
     if (run.isStaged()) {
       place.readModels(result, models);
-      models.requireWholeReplica(uncollected(models, result));
+      models.requireWholeReplica(uncollected(run, models, result));
       scored = new StagedScores(assembly, directory).in(result);
     }
     rows.accept(lastRow(scored));
@@ -156,18 +144,73 @@ final class FollowedRun implements AutoCloseable {
               all ->
                   finished.accept(Outcome.of(run, all.in(result), links).with(all.predictions())));
     }
-    place.release(run);
-    BitSet missing = uncollected(models, result);
+    release(place, run, result, models, console);
+  }
+
+  private void showPlace(RunEvent.Queued queued) {
+    String line =
+        "run %s waits at place %d while run %s of %s is in progress; Ctrl-C leaves the queue"
+            .formatted(
+                run.id(),
+                queued.place(),
+                queued.current().part().runId(),
+                queued.current().owner());
+    if (!line.equals(shownPlace)) {
+      shownPlace = line;
+      console.note(line);
+    }
+  }
+
+  private RunResult awaitResult(ClusterAccess place, RunObserver rows) throws InterruptedException {
+    try {
+      return follower.follow(
+          progress -> {
+            rows.onProgress(progress);
+            rows.accept(MetricsRow.of(progress, run, ProcessMemory.now()));
+            view.show(progress);
+            if (interruption.isRequested()) {
+              // Repeat the request: the first may have arrived before the coordinator knew the
+              // run.
+              place.endRun(run.id());
+            }
+          },
+          event -> {
+            rows.onEvent(event.atSeconds(), event.text());
+            view.tell(event);
+          },
+          share -> {
+            String how =
+                "evaluating every learner's model: %d %%".formatted(Math.round(PERCENT * share));
+            rows.onPhase(how);
+            view.show(how, share);
+          });
+    } catch (RunFailedException failure) {
+      if (!(failure instanceof LostContactException)) {
+        place.release(run, List.of());
+      }
+      throw failure;
+    }
+  }
+
+  /** Lets the nodes delete the results that have been written, and names those that have not. */
+  static void release(
+      ClusterAccess place,
+      RunDescription run,
+      RunResult result,
+      LearnerModels models,
+      Console console) {
+    BitSet missing = uncollected(run, models, result);
+    place.release(run, missing.stream().boxed().toList());
     if (!missing.isEmpty()) {
       console.note(
           "no model was collected from learners "
               + missing
-              + ": their nodes have stopped since training ended, or could not keep the models");
+              + ": their nodes have stopped since training ended; once they are back, starling fetch gets those models");
     }
   }
 
   /** Leaves out the learners that were absent at the end, which the summary reports. */
-  private BitSet uncollected(LearnerModels models, RunResult result) {
+  private static BitSet uncollected(RunDescription run, LearnerModels models, RunResult result) {
     BitSet missing = models.missing(run.learners());
     missing.andNot(AbsenceDiagnosis.absent(run.learners(), run.stages(), result.test()));
     return missing;

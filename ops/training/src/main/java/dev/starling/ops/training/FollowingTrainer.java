@@ -18,6 +18,7 @@ public final class FollowingTrainer implements Trainer {
   private final TrainRequest request;
   private final ClusterClient cluster;
   private final FollowedRun followed;
+  private boolean hasStarted;
 
   /**
    * @param cluster closed once the results have been fetched
@@ -39,12 +40,24 @@ public final class FollowingTrainer implements Trainer {
         request.run().id(), request.run().checkpoints().part(), followed::onEvent);
   }
 
+  /** In place of {@link #takeUp()}, takes an end that the caller has already read. */
+  public void takeUp(RunEvent.Finished end) {
+    followed.onEvent(end);
+  }
+
+  /** Returns whether {@link #train} has been called, and so this machine has the run's data. */
+  public boolean hasStarted() {
+    return hasStarted;
+  }
+
   @Override
   public void train(
       RunAssembly assembly, RunDirectory directory, RunObserver rows, Consumer<Outcome> finished)
       throws InterruptedException {
     try (followed;
         cluster) {
+      hasStarted = true;
+      new FetchedRun(cluster, request.run(), directory).curve().forEach(rows);
       followed.follow(assembly, new RemoteCluster(cluster), directory, rows, finished);
     }
   }

@@ -8,13 +8,15 @@ import dev.starling.cluster.messages.RunResult;
 import dev.starling.measure.LinkTable;
 import dev.starling.run.RunDescription;
 import dev.starling.run.shard.TableWorkers;
+import dev.starling.rundir.RunDirectory;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Access to a long-running cluster through a client. */
 record RemoteCluster(ClusterClient client) implements ClusterAccess {
   @Override
-  public void submit(RunDescription run, Consumer<RunEvent> listener) {
-    client.submit(run, listener);
+  public void submit(RunDescription run, RunDirectory directory, Consumer<RunEvent> listener) {
+    client.submit(run, FetchedRun.filesToSubmit(directory), listener);
   }
 
   @Override
@@ -44,7 +46,7 @@ record RemoteCluster(ClusterClient client) implements ClusterAccess {
   }
 
   @Override
-  public void release(RunDescription run) {
-    client.release(run);
+  public void release(RunDescription run, List<Integer> missing) {
+    client.release(run, missing);
   }
 }

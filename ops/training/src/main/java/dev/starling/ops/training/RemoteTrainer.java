@@ -1,13 +1,11 @@
 package dev.starling.ops.training;
 
 import dev.starling.cluster.client.ClusterClient;
-import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.config.Hardware;
 import dev.starling.data.source.SourceFiles;
 import dev.starling.ops.process.Interruption;
-import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.Outcome;
 import dev.starling.ops.terminal.Console;
@@ -54,8 +52,8 @@ public final class RemoteTrainer implements Trainer {
     return this;
   }
 
-  /** Sets a callback that prints a line once the nodes can no longer refuse the run. */
-  void onBegun(Runnable notice) {
+  /** Sets a callback that runs once, when the run no longer needs this process. */
+  void onAccepted(Runnable notice) {
     startNotice = Optional.of(notice);
   }
 
@@ -80,7 +78,7 @@ public final class RemoteTrainer implements Trainer {
         console.note(
             "sending " + NumberFormats.bytes(bytes) + " of data to each node that lacks them");
       }
-      startNotice.ifPresent(followed::onBegun);
+      startNotice.ifPresent(followed::onAccepted);
       clusterLost.thenAccept(cause -> followed.onEvent(new RunEvent.Failed(cause)));
       followed.train(assembly, new RemoteCluster(client), directory, rows, finished);
     }
@@ -93,19 +91,6 @@ public final class RemoteTrainer implements Trainer {
 
   @Override
   public Map<String, TableWorkers.Node> nodes() {
-    ClusterClient client = cluster.get();
-    requireIdle(client.awaitCoordinator());
-    return client.tableReaders();
-  }
-
-  /** Refuses a busy cluster before its nodes spend processor time and memory on reading a table. */
-  public static void requireIdle(ClusterStatus status) {
-    if (!status.runId().isEmpty()) {
-      throw new RunFailedException(
-          "the run cannot start: run "
-              + status.runId()
-              + " is in progress: stop it or wait for it to finish",
-          null);
-    }
+    return cluster.get().tableReaders();
   }
 }

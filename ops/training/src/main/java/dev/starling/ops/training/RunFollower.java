@@ -34,7 +34,8 @@ public final class RunFollower {
   private final long startTimeoutSeconds;
   private final long timeoutSeconds;
   private Consumer<RunEvent.Loading> loading = any -> {};
-  private Runnable begun = () -> {};
+  private Consumer<RunEvent.Queued> queued = any -> {};
+  private Runnable accepted = () -> {};
 
   RunFollower(long startTimeoutSeconds, long timeoutSeconds) {
     this.startTimeoutSeconds = startTimeoutSeconds;
@@ -52,9 +53,14 @@ public final class RunFollower {
     loading = callback;
   }
 
-  /** Sets the callback of {@link #follow} for the start of training. */
-  void onBegun(Runnable callback) {
-    begun = callback;
+  /** Sets the callback of {@link #follow} for the run's place in the queue. */
+  void onQueued(Consumer<RunEvent.Queued> callback) {
+    queued = callback;
+  }
+
+  /** Sets the callback that {@link #follow} runs once, when the nodes have all that they need. */
+  void onAccepted(Runnable callback) {
+    accepted = callback;
   }
 
   /** Enqueues an event of the run. */
@@ -84,16 +90,22 @@ public final class RunFollower {
       DoubleConsumer scoring)
       throws InterruptedException {
     long waitSeconds = startTimeoutSeconds;
-    boolean hasBegun = false;
+    boolean isAccepted = false;
     while (true) {
       RunEvent event = events.poll(waitSeconds, TimeUnit.SECONDS);
+      if (!isAccepted
+          && (event instanceof RunEvent.Begun
+              || (event instanceof RunEvent.Queued place && place.isReady()))) {
+        isAccepted = true;
+        accepted.run();
+      }
       if (event == null) {
         LostContactException silent = LostContactException.ofSilent(waitSeconds, fault.get());
-        throw hasBegun ? silent : failed(silent.getMessage());
+        throw isAccepted ? silent : failed(silent.getMessage());
       } else if (event instanceof RunEvent.Begun) {
         waitSeconds = timeoutSeconds;
-        hasBegun = true;
-        begun.run();
+      } else if (event instanceof RunEvent.Queued place) {
+        queued.accept(place);
       } else if (event instanceof RunEvent.Loading node) {
         loading.accept(node);
       } else if (event instanceof RunEvent.Progressed step) {
@@ -106,23 +118,34 @@ public final class RunFollower {
         return end.result();
       } else if (event instanceof RunEvent.Superseded) {
         throw LostContactException.ofSuperseded(fault.get());
-      } else if (event instanceof RunEvent.Refused refused) {
-        throw new RunFailedException(
-            "the run cannot start: " + refused.cause(),
-            fault.get(),
-            // The exit codes are those of the same errors on this machine.
-            switch (refused.kind()) {
-              case DATA -> ExitCode.DATA;
-              case HEAP -> ExitCode.ENVIRONMENT;
-              case OTHER -> ExitCode.FAILED;
-            });
-      } else if (event instanceof RunEvent.Failed broken) {
-        throw new RunFailedException(
-            "the run failed: " + broken.cause(),
-            fault.get(),
-            broken.kind() == FaultKind.HEAP ? ExitCode.ENVIRONMENT : ExitCode.FAILED);
+      } else if (event instanceof RunEvent.Refused || event instanceof RunEvent.Failed) {
+        throw failureOf(event, fault.get());
       }
     }
+  }
+
+  /**
+   * Returns the error for a refusal or a failure.
+   *
+   * @param cause null if unknown
+   */
+  public static RunFailedException failureOf(RunEvent end, Throwable cause) {
+    if (end instanceof RunEvent.Refused refused) {
+      return new RunFailedException(
+          "the run cannot start: " + refused.cause(),
+          cause,
+          // The exit codes are those of the same errors on this machine.
+          switch (refused.kind()) {
+            case DATA -> ExitCode.DATA;
+            case HEAP -> ExitCode.ENVIRONMENT;
+            case OTHER -> ExitCode.FAILED;
+          });
+    }
+    RunEvent.Failed broken = (RunEvent.Failed) end;
+    return new RunFailedException(
+        "the run failed: " + broken.cause(),
+        cause,
+        broken.kind() == FaultKind.HEAP ? ExitCode.ENVIRONMENT : ExitCode.FAILED);
   }
 
   private RunFailedException failed(String line) {

@@ -32,11 +32,7 @@ public interface Trainer {
     return false;
   }
 
-  /**
-   * Returns the nodes that may have data of their own, by name.
-   *
-   * @throws RunFailedException if the nodes are busy with another run
-   */
+  /** Returns the nodes that may have data of their own, by name. */
   default Map<String, TableWorkers.Node> nodes() {
     return Map.of();
   }

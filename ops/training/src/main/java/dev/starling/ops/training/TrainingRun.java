@@ -60,7 +60,7 @@ public final class TrainingRun {
   private final Trainer trainer;
   private final Supplier<RunDisplay> display;
   private final Console console;
-  private final PrintStream text;
+  private PrintStream text;
   private final Interruption interruption;
   private final List<MetricsRow> rows = new ArrayList<>();
   private RunEvaluator evaluator;
@@ -72,6 +72,7 @@ public final class TrainingRun {
   private CompletableFuture<Optional<ReportWriter>> report;
 
   private String clusterOptions = "--cluster HOST";
+  private boolean detaches;
 
   /**
    * @param display opened once the data have been read, and closed when the run is over
@@ -95,6 +96,14 @@ public final class TrainingRun {
   /** Sets the options that name the run's cluster in a suggested command. */
   public void nameCluster(String options) {
     clusterOptions = options;
+  }
+
+  /**
+   * Makes {@link #execute} print only the run's id, once a cluster no longer needs this process.
+   */
+  public void detach() {
+    detaches = true;
+    text = console.people();
   }
 
   /**
@@ -195,6 +204,9 @@ public final class TrainingRun {
     page.showPartitions(split.table());
     try {
       train(assembly, split, page);
+    } catch (Detached left) {
+      tellHowToFetch();
+      return ExitCode.OK;
     } catch (RuntimeException fault) {
       if (results != null) {
         text.println(where());
@@ -234,8 +246,32 @@ public final class TrainingRun {
     text.println(where());
     page.offer(directory);
     page.enter(isStopped ? "stopped" : "finished");
+    if (!isStopped) {
+      requireNotStopped(run.id(), outcome.stoppedBy());
+    }
     // Skipping the baselines on the live page does not count as an interruption.
     return exitCode(isStopped || (interruption.isRequested() && !page.hasStopped()));
+  }
+
+  /** Fails, after the results are written, if somebody other than its owner has stopped a run. */
+  public static void requireNotStopped(String runId, String stoppedBy) {
+    if (!stoppedBy.isEmpty()) {
+      throw new RunFailedException(
+          "run " + runId + " was stopped by " + stoppedBy + "; its results so far are written",
+          null);
+    }
+  }
+
+  private void tellHowToFetch() {
+    String out = ShellWord.of(directory.root().toString());
+    text.println(
+        "fetch with  starling fetch %s %s%s"
+            .formatted(
+                run.id(),
+                clusterOptions,
+                request.config().outputDirectory().isPresent() ? " --out " + out : ""));
+    text.println("directory   " + directory.root());
+    console.result().println(request.json() ? "{\"id\":\"" + run.id() + "\"}" : run.id());
   }
 
   /**
@@ -419,13 +455,17 @@ public final class TrainingRun {
       interruption.detachOnHangUp();
     }
     if (trainer instanceof RemoteTrainer remote) {
-      remote.onBegun(
-          () ->
-              say(
-                  "run "
-                      + run.id()
-                      + " continues if this terminal closes; reattach with: "
-                      + resumeCommand()));
+      remote.onAccepted(
+          () -> {
+            if (detaches && !interruption.isRequested()) {
+              throw new Detached();
+            }
+            say(
+                "run "
+                    + run.id()
+                    + " continues if this terminal closes; reattach with: "
+                    + resumeCommand());
+          });
     }
     EarlierRun begun = request.begun();
     try (MetricsCsv metrics = begun == null ? directory.openMetrics() : begun.openMetrics()) {
@@ -434,7 +474,7 @@ public final class TrainingRun {
           directory,
           page.showing(
               row ->
-                  (begun == null ? Optional.of(row) : begun.following(row))
+                  (begun == null ? Optional.of(row) : begun.following(row).filter(this::isNew))
                       .ifPresent(
                           whole -> {
                             metrics.append(whole);
@@ -451,6 +491,16 @@ public final class TrainingRun {
             results = new ResultFiles(request, directory, result, split, series, evaluator);
           });
     }
+  }
+
+  /** The curve from the nodes overlaps with the first events of a run in progress. */
+  private boolean isNew(MetricsRow row) {
+    return rows.isEmpty() || row.seconds() > rows.get(rows.size() - 1).seconds();
+  }
+
+  /** Unwinds the wait for a run that goes on without this process. */
+  private static final class Detached extends RuntimeException {
+    private static final long serialVersionUID = 1L;
   }
 
   private void say(String line) {

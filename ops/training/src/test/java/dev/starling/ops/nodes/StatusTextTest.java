@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.cluster.messages.QueuedRun;
+import dev.starling.cluster.messages.RunPart;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.CounterSnapshot;
@@ -15,7 +17,6 @@ import dev.starling.measure.NodeReport;
 import dev.starling.measure.NodeReportBuilder;
 import dev.starling.ops.training.LiveLineTest;
 import dev.starling.run.NodeCapacity;
-import dev.starling.summary.RunEnd;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -101,15 +102,19 @@ class StatusTextTest {
             "",
             clients,
             false,
-            List.of(new ClusterStatus.WaitingRun("earlier", 75, RunEnd.UPDATES)));
+            List.of(new ClusterStatus.WaitingRun("earlier", "bob", 75, "updates")),
+            List.of(queued("a-run", "alice"), queued("later", "carol")));
 
     assertThat(StatusText.of(named, "--cluster HOST"))
         .contains("learner 3 (clinic 3): ", "learner 12 (clinic 12): ");
     assertThat(StatusJson.of(named)).contains("\"site\":\"clinic 12\"");
     assertThat(StatusText.of(named, "--cluster n1:7"))
-        .contains("results of run earlier: trained for 1:15", "--resume RUN_DIR --cluster n1:7");
+        .contains("results of run earlier of bob: trained for 1:15", "fetch RUN_ID --cluster n1:7")
+        .contains("submitted by alice", "1: run later of carol");
     assertThat(StatusJson.of(named))
-        .contains("\"waiting\":[{\"id\":\"earlier\",\"seconds\":75.0,\"exit\":\"updates\"}]");
+        .contains(
+            "\"waiting\":[{\"id\":\"earlier\",\"owner\":\"bob\",\"seconds\":75.0,\"exit\":\"updates\"}]")
+        .contains("\"owner\":\"alice\"", "\"queue\":[{\"id\":\"later\",\"owner\":\"carol\"}]");
     assertThat(StatusText.of(plain, "--cluster HOST")).contains("learner 3: ");
   }
 
@@ -136,7 +141,12 @@ class StatusTextTest {
         "",
         List.of(),
         false,
+        List.of(),
         List.of());
+  }
+
+  private static QueuedRun queued(String id, String owner) {
+    return new QueuedRun(new RunPart(id, 0), owner, null, false, "");
   }
 
   private static NodeStatus node(String name, boolean isReachable, double silentSeconds) {

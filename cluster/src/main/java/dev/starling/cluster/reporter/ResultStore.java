@@ -1,0 +1,358 @@
+package dev.starling.cluster.reporter;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Adapter;
+import akka.serialization.Serialization;
+import akka.serialization.SerializationExtension;
+import dev.starling.actor.ControlMessage;
+import dev.starling.cluster.NodeException;
+import dev.starling.cluster.files.FileMessage.FileChunk;
+import dev.starling.cluster.joining.Build;
+import dev.starling.cluster.lane.PreparedRun;
+import dev.starling.cluster.messages.ClusterStatus.WaitingRun;
+import dev.starling.cluster.messages.CoordinatorMessage.RunFile;
+import dev.starling.cluster.messages.LinksRead;
+import dev.starling.cluster.messages.ModelPart;
+import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.RunPart;
+import dev.starling.cluster.messages.StoredOutcome;
+import dev.starling.data.ShareableText;
+import dev.starling.data.text.SpillDirectory;
+import dev.starling.learning.Learner;
+import dev.starling.measure.LinkGathering;
+import dev.starling.measure.LinkPart;
+import dev.starling.metrics.MetricsCsv;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.platform.Daemons;
+import dev.starling.platform.Platform;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.saved.NpyFile;
+import java.io.ByteArrayInputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node's results of the runs that nobody has fetched, in a directory that only its user can read.
+ *
+ * <p>Each run has a folder with the submitter's files, the learning curve, and after its end the
+ * node's models, its link counters and the {@link StoredOutcome}. The last two are messages of the
+ * build that {@value #BUILD} names, and that file is written last. All others have the formats of a
+ * run directory. If a write fails, the models stay on the lanes, and no run may replace them.
+ *
+ * <p>Operations take effect in the order of the calls, on the store's own thread. Thread-safe.
+ */
+public final class ResultStore {
+  private static final Logger LOG = LoggerFactory.getLogger(ResultStore.class);
+  private static final String BUILD = "build.txt";
+
+  /** Shorter than the time that a node has to shut down. */
+  private static final long CLOSE_SECONDS = 20;
+
+  /** The time that the next run gives a client to fetch results that are only on the lanes. */
+  private static final long FETCH_SECONDS = 60;
+
+  private final Path root;
+  private final Serialization serialization;
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(task -> Daemons.create("starling-results", task));
+  private final Map<RunPart, WaitingRun> finished = new ConcurrentHashMap<>();
+
+  /** The run whose results could not be written; null without one. */
+  private volatile Unwritten unwritten;
+
+  /** The open learning curve; null without one. */
+  private MetricsCsv curve;
+
+  private record Unwritten(StoredOutcome outcome, CompletableFuture<Boolean> released) {}
+
+  private interface Operation {
+    void run() throws IOException;
+  }
+
+  /**
+   * Opens the store until {@code system} terminates.
+   *
+   * @param directory empty for a temporary one
+   */
+  public ResultStore(ActorSystem<?> system, Optional<Path> directory) {
+    root =
+        directory.orElseGet(
+            () -> SpillDirectory.get().resolve("starling-results-" + UUID.randomUUID()));
+    serialization = SerializationExtension.get(Adapter.toClassic(system));
+    folders().stream().filter(ResultStore::isFinished).forEach(each -> submit(() -> load(each)));
+    Adapter.toClassic(system).registerOnTermination((Runnable) () -> close(directory.isEmpty()));
+  }
+
+  private void load(Path folder) throws IOException {
+    String build = Files.readString(folder.resolve(BUILD));
+    if (build.equals(Build.current().text())) {
+      list(read(folder.resolve(StoredOutcome.FILE), StoredOutcome.class));
+    } else {
+      LOG.warn("{} holds unfetched results, which only the build '{}' serves", folder, build);
+    }
+  }
+
+  private void list(StoredOutcome outcome) {
+    finished.put(RunPart.of(outcome.run()), outcome.entry());
+  }
+
+  /** Returns the runs that have ended. */
+  List<WaitingRun> runs() {
+    return List.copyOf(finished.values());
+  }
+
+  /** Deletes the folders of the runs that have left the queue without an outcome. */
+  void retain(List<RunPart> queue) {
+    List<Path> queued = queue.stream().map(part -> folder(part.runId()).root()).toList();
+    submit(
+        () -> {
+          folders().stream()
+              .filter(
+                  folder -> !isFinished(folder) && !queued.contains(folder) && unwritten == null)
+              .forEach(folder -> IoUtil.delete(folder.toFile(), true));
+          // A resumed run replaces the results of its earlier part.
+          for (RunPart part : queue) {
+            finished.keySet().stream()
+                .filter(old -> old.runId().equals(part.runId()) && old.number() < part.number())
+                .forEach(this::delete);
+          }
+        });
+  }
+
+  void addFiles(String runId, List<RunFile> files) {
+    submit(
+        () -> {
+          RunDirectory folder = create(runId);
+          files.forEach(file -> folder.write(folder.root().resolve(file.name()), file.bytes()));
+        });
+  }
+
+  /** Appends to the learning curve, also to one that the node began before a restart. */
+  void addRow(RunPart part, MetricsRow row) {
+    submit(
+        () -> {
+          Path file = create(part.runId()).root().resolve(StoredOutcome.curveFile(part.number()));
+          if (curve == null || !curve.file().equals(file)) {
+            closeCurve();
+            curve =
+                Files.exists(file)
+                    ? MetricsCsv.resume(file, Double.POSITIVE_INFINITY)
+                    : MetricsCsv.create(file);
+          }
+          curve.append(row);
+        });
+  }
+
+  /**
+   * Stores the end of a run. Each lane writes its models before any task of the next run.
+   *
+   * @param trained empty if the lanes have no models of the run
+   */
+  void finish(StoredOutcome outcome, Optional<PreparedRun> trained, NodeContext node) {
+    String runId = outcome.run().id();
+    CompletableFuture<Void> models = new CompletableFuture<>();
+    CompletionStage<?> visited =
+        trained.isEmpty()
+            ? CompletableFuture.completedFuture(null)
+            : node.onEachLane(lane -> lane.visit(learner -> addModel(runId, learner, models)));
+    submit(
+        () -> {
+          closeCurve();
+          visited.toCompletableFuture().join();
+          try {
+            models.getNow(null);
+            RunDirectory folder = create(runId);
+            trained.ifPresent(run -> addLinks(folder, run));
+            folder.write(folder.root().resolve(StoredOutcome.FILE), bytesOf(outcome));
+            folder.write(folder.root().resolve(BUILD), Build.current().text());
+          } catch (IOException | RuntimeException error) {
+            if (trained.isPresent()) {
+              unwritten = new Unwritten(outcome, new CompletableFuture<>());
+              list(outcome);
+            }
+            throw error;
+          }
+          list(outcome);
+        });
+  }
+
+  /** Passes a failure to {@code models}, because an exception would end the lane. */
+  private void addModel(String runId, Learner learner, CompletableFuture<Void> models) {
+    try {
+      Path file = create(runId).model(learner.id());
+      Files.createDirectories(file.getParent());
+      NpyFile.write(file, learner.model().length(), learner.model()::get);
+    } catch (IOException | RuntimeException error) {
+      models.completeExceptionally(error);
+    }
+  }
+
+  private void addLinks(RunDirectory folder, PreparedRun run) {
+    long end = LinkGathering.countOf(run.assembly().origins());
+    for (long from = 0; from < end; ) {
+      LinkPart page = run.grid().linkPart(run.links(), from);
+      folder.write(linksFile(folder, from), bytesOf(new LinksRead(page)));
+      from += page.sent().length;
+    }
+  }
+
+  /**
+   * Blocks until the lanes hold no results that exist nowhere else.
+   *
+   * @throws NodeException with a shareable reason, if nobody fetches such results
+   */
+  void awaitFreeLanes() {
+    CompletableFuture.runAsync(() -> {}, thread).join();
+    Unwritten last = unwritten;
+    if (last != null
+        && !last.released()
+            .copy()
+            .completeOnTimeout(false, FETCH_SECONDS, TimeUnit.SECONDS)
+            .join()) {
+      String run = "run " + last.outcome().run().id();
+      String advice = "this node could not write its results to disk: fetch them first";
+      throw ShareableText.attachInput(new NodeException(run + ": " + advice, null), run, advice);
+    }
+  }
+
+  /** Deletes a finished run, unless this node has a model that the client lacks. */
+  void release(ReporterMessage.Release release) {
+    RunDirectory folder = folder(release.part().runId());
+    submit(
+        () -> {
+          if (finished.containsKey(release.part())
+              && release.missing().stream().map(folder::model).noneMatch(Files::exists)) {
+            delete(release.part());
+          }
+        });
+  }
+
+  private void delete(RunPart part) {
+    finished.remove(part);
+    IoUtil.delete(folder(part.runId()).root().toFile(), true);
+    if (unwritten != null && RunPart.of(unwritten.outcome().run()).equals(part)) {
+      unwritten.released().complete(true);
+      unwritten = null;
+    }
+  }
+
+  void answer(ReporterMessage.ReadModel read) {
+    Path file = folder(read.runId()).model(read.learner());
+    submit(
+        () ->
+            read.replyTo()
+                .tell(
+                    Files.exists(file)
+                        ? new ModelPart(
+                            read.learner(),
+                            read.from(),
+                            NpyFile.read(file, read.from(), ModelPart.MAX_PARAMETERS))
+                        : ModelPart.none(read.learner())));
+  }
+
+  void answer(ReporterMessage.ReadLinks read) {
+    Path file = linksFile(folder(read.runId()), read.from());
+    submit(
+        () ->
+            read.replyTo()
+                .tell(
+                    Files.exists(file)
+                        ? read(file, LinksRead.class)
+                        : new LinksRead(LinkPart.none(read.from(), 0))));
+  }
+
+  void answer(ReporterMessage.ReadStored read) {
+    Path file = folder(read.runId()).root().resolve(RunFile.requireName(read.name()));
+    submit(
+        () -> {
+          boolean isInMemory =
+              unwritten != null
+                  && unwritten.outcome().run().id().equals(read.runId())
+                  && read.name().equals(StoredOutcome.FILE);
+          try (InputStream in =
+              isInMemory
+                  ? new ByteArrayInputStream(bytesOf(unwritten.outcome()))
+                  : Files.exists(file)
+                      ? Files.newInputStream(file)
+                      : InputStream.nullInputStream()) {
+            in.skipNBytes(read.offset());
+            read.replyTo().tell(new FileChunk(in.readNBytes(ReporterMessage.ReadStored.MAX_BYTES)));
+          }
+        });
+  }
+
+  private void submit(Operation operation) {
+    thread.execute(
+        () -> {
+          try {
+            operation.run();
+          } catch (IOException | RuntimeException error) {
+            LOG.warn("cannot use the store of results in {}: {}", root, ErrorLine.of(error));
+          }
+        });
+  }
+
+  private void close(boolean isTemporary) {
+    submit(this::closeCurve);
+    if (isTemporary) {
+      submit(() -> IoUtil.delete(root.toFile(), true));
+    }
+    CompletableFuture.runAsync(thread::shutdown, thread)
+        .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)
+        .join();
+  }
+
+  private void closeCurve() {
+    CloseHelper.quietClose(curve);
+    curve = null;
+  }
+
+  private List<Path> folders() {
+    File[] found = root.toFile().listFiles(file -> file.getName().startsWith("run-"));
+    return found == null ? List.of() : List.of(found).stream().map(File::toPath).toList();
+  }
+
+  private static boolean isFinished(Path folder) {
+    return Files.exists(folder.resolve(BUILD));
+  }
+
+  private RunDirectory folder(String runId) {
+    return RunDirectory.at(root.resolve("run-" + URLEncoder.encode(runId, StandardCharsets.UTF_8)));
+  }
+
+  private RunDirectory create(String runId) throws IOException {
+    Platform.current().createPrivateDirectory(root);
+    return RunDirectory.at(Files.createDirectories(folder(runId).root()));
+  }
+
+  private static Path linksFile(RunDirectory folder, long from) {
+    return folder.root().resolve("links-" + from + ".bin");
+  }
+
+  private byte[] bytesOf(ControlMessage message) {
+    return serialization.serialize(message).get();
+  }
+
+  private <M> M read(Path file, Class<M> type) throws IOException {
+    return serialization.deserialize(Files.readAllBytes(file), type).get();
+  }
+}

@@ -1,0 +1,167 @@
+package dev.starling.ops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.cluster.node.ClusterNode;
+import dev.starling.cluster.node.NodeSettings;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.ops.nodes.NodesHere;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.rundir.RunDirectory;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Detached runs of several users on real nodes, which restart before the results are fetched. */
+@Tag("system")
+@Tag("concurrent")
+class SharedClusterTest {
+  private static final String TRAIN =
+      "train --detach --model softmax --learners 2 --update-rate 20 --no-baselines --set output.report=false";
+
+  private final Path folder;
+  private final NodesHere nodes;
+  private ClusterNode contact;
+
+  SharedClusterTest(@TempDir Path folder) {
+    this.folder = folder;
+    nodes = new NodesHere("shared", folder);
+  }
+
+  @Test
+  void shouldQueueProtectAndKeepRunsThroughARestartOfAllNodes() throws Exception {
+    Path table = folder.resolve("rows.csv");
+    Files.writeString(
+        table,
+        IntStream.range(0, 300)
+            .mapToObj(row -> row % 17 + "," + row * 7 % 31 + "," + (row % 17 > 8 ? "yes" : "no"))
+            .collect(Collectors.joining("\n", "a,b,label\n", "\n")));
+    String first;
+    String sent;
+    try (ClusterNode n1 = start("n1");
+        ClusterNode n2 = start("n2", n1)) {
+      nodes.await(n2, "n1", "n2");
+      contact = n1;
+      first = detach("first", "--data digits --seconds 3600");
+      String cancelled = detach("cancelled", "--data digits");
+      sent = detach("sent", "--send-data --seconds 3 --data " + table);
+      Files.delete(table);
+      assertThat(run("status").out())
+          .contains("submitted by ", "1: run " + cancelled, "2: run " + sent);
+      assertThat(run("stop " + cancelled).out()).contains("to leave the queue");
+      assertThat(run("stop " + cancelled).err()).contains("neither in progress nor queued");
+
+      assertThat(asBob("stop")).contains("belongs to ", "you are bob@", "--force");
+      assertThat(asBob("stop --force " + first)).contains("asked run " + first + " to stop");
+      assertThat(asBob("fetch " + sent + " --out " + folder.resolve("bob")))
+          .contains("the nodes keep the results for ");
+      assertThat(folder.resolve("bob/model.npy")).isNotEmptyFile();
+    }
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("n1"))))
+        .isEqualTo("rwx------");
+
+    try (ClusterNode n2 = start("n2");
+        ClusterNode n1 = start("n1", n2)) {
+      nodes.await(n1, "n1", "n2");
+      contact = n2;
+      Capture stopped = run("fetch " + first + " --out " + folder.resolve("elsewhere"));
+      assertThat(stopped.exit()).as(stopped.err()).isEqualTo(ExitCode.FAILED);
+      assertThat(stopped.err()).contains("was stopped by bob@").doesNotContain("no baselines");
+      requireResults("elsewhere");
+
+      Capture withoutData = run("fetch " + sent + " --out " + folder.resolve("sent"));
+      assertThat(withoutData.exit()).as(withoutData.err()).isEqualTo(ExitCode.OK);
+      assertThat(withoutData.err()).contains("no report and no baselines");
+      requireResults("sent");
+      assertThat(folder.resolve("sent/model.npy"))
+          .hasSameBinaryContentAs(folder.resolve("bob/model.npy"));
+      assertThat(run("fetch " + first + " --out " + folder.resolve("again")).err())
+          .contains("no reachable node has results");
+    }
+    assertThat(folder.resolve("n1")).isEmptyDirectory();
+    assertThat(folder.resolve("n2")).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldServeResultsFromTheLanesIfTheyCannotBeWritten() throws Exception {
+    Files.writeString(folder.resolve("n1"), "a file in place of the store");
+    try (ClusterNode only = start("n1")) {
+      contact = only;
+      String id = detach("run", "--data digits --seconds 3600");
+      String next = detach("next", "--data digits --seconds 1");
+      run("stop " + id);
+
+      for (Capture fetched :
+          List.of(
+              run("fetch " + id + " --out " + folder.resolve("run")),
+              run("fetch " + next + " --out " + folder.resolve("next")))) {
+        assertThat(fetched.exit()).as(fetched.err()).isEqualTo(ExitCode.OK);
+      }
+      assertThat(folder.resolve("run/models/1.npy")).isNotEmptyFile();
+    }
+  }
+
+  private void requireResults(String name) {
+    RunDirectory directory = RunDirectory.open(folder.resolve(name));
+    assertThat(List.of(directory.model(), directory.model(0), directory.model(1), directory.onnx()))
+        .allMatch(Files::isRegularFile);
+    List<MetricsRow> rows = directory.readMetrics();
+    assertThat(rows).hasSizeGreaterThan(2);
+    assertThat(rows.get(0).seconds()).isLessThan(rows.get(rows.size() - 1).seconds());
+    assertThat(rows.get(rows.size() - 1).updatesMin())
+        .isEqualTo(directory.readSummary().run().updatesPerLearner());
+  }
+
+  private ClusterNode start(String name, ClusterNode... seeds) {
+    return ClusterNode.start(
+        NodeSettings.builder(nodes.cluster(), name, "127.0.0.1")
+            .aeronDirectory(folder)
+            .dataCache(folder.resolve("cache"))
+            .dataCacheBytes(1 << 20)
+            .results(Optional.of(folder.resolve(name)))
+            .joins(Arrays.stream(seeds).map(NodesHere::addressOf).toList())
+            .build(),
+        fault -> {
+          throw new AssertionError("the node failed", fault);
+        });
+  }
+
+  private String detach(String out, String options) {
+    Capture submitted = run(TRAIN + " " + options + " --out " + folder.resolve(out));
+    assertThat(submitted.exit()).as(submitted.err()).isEqualTo(ExitCode.OK);
+    assertThat(submitted.out().lines()).hasSize(1);
+    return submitted.out().strip();
+  }
+
+  private Capture run(String command) {
+    return Capture.of(words(command).toArray(String[]::new));
+  }
+
+  private String asBob(String command) throws IOException, InterruptedException {
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            Stream.concat(StarlingJvm.command("-Xmx256m").stream(), words(command)).toList());
+    builder.environment().put("USER", "bob");
+    Process process = builder.redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    process.waitFor();
+    return output;
+  }
+
+  private Stream<String> words(String command) {
+    return Stream.concat(
+        Stream.of(command.split(" ", -1)),
+        Stream.of("--cluster", contact.address(), "--cluster-name", nodes.cluster()));
+  }
+}
