@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 class Setting:
     """Declares a hyperparameter of an algorithm, as an attribute of its class.
 
-    `mixing_weight = Setting(0.5)` becomes the key `algorithm.mixing-weight`, and `self.mixing_weight` is its value.
+    `mixing_weight = Setting(0.5)` is the key `mixing-weight` of `algorithm`, read as `self.mixing_weight`.
 
     Args:
         default: an int for a setting that takes only integers, and otherwise a float.
