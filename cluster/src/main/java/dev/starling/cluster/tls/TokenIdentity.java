@@ -155,10 +155,10 @@ final class TokenIdentity extends TlsEndpoint implements X509TrustManager {
             && !name.equals(certificate.getSubjectX500Principal());
     if (!isOtherGroup && refused.add(peer.getPublicKey())) {
       LOG.warn(
-          "refused a peer that has {}: if it should have access, give it the token in {} as {}",
+          "refused a peer that has {}: if it should have access, set {} there to the token that {} holds here",
           Token.isIssuerOf(peer) ? "another token" : "a certificate instead of a token",
-          source,
-          Token.VARIABLE);
+          Token.VARIABLE,
+          source);
     }
   }
 

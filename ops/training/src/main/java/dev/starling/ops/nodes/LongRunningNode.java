@@ -184,7 +184,7 @@ public final class LongRunningNode {
       // Unlike an option, an assignment does not appear in the list of processes.
       prefix = Token.VARIABLE + "=" + (showsToken ? token.reveal() : "TOKEN") + " ";
       if (!showsToken) {
-        say("TOKEN stands for the token in " + token.source() + ", which 'starling token' prints");
+        say("TOKEN stands for what 'starling token' prints here, from " + token.source());
       }
     } else {
       suffix = " --tls DIR";
