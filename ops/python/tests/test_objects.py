@@ -1,6 +1,8 @@
 """Modules, losses, arrays, Datasets and partitions as arguments: the files that workers read, and whole runs."""
+import inspect
 import json
 import os
+import pickle
 import random
 import signal
 import subprocess
@@ -187,6 +189,22 @@ assert module.a.weight is module.b.weight and not module.a.weight.requires_grad 
 """)
 
 
+def test_the_code_of_a_notebook_keeps_its_name_when_the_kernel_restarts():
+    def name(kernel):
+        cell = {"__name__": "__main__"}
+        exec(compile("def make(): return lambda: 1", f"/tmp/ipykernel_{kernel}/123.py", "exec"), cell)
+        return stored(model=cell["make"])["model"]
+
+    assert name(4711) == name(4712)
+
+
+def test_a_function_gets_the_size_of_a_sample_as_features():
+    model = stored(data=Noisy(2), model=lambda features, classes: (features, classes))["model"]
+
+    make = pickle.loads(Path(model.split(":")[1]).read_bytes())["lambda"]
+    assert list(inspect.signature(make).parameters) == ["classes"] and make(classes=2) == (10, 2)
+
+
 def test_a_temporary_folder_vanishes_when_python_is_killed():
     script = ("import os, pathlib, starling._files\n"
               "with starling._files.temporary_folder(pathlib.Path()) as folder:\n"
@@ -210,11 +228,12 @@ def test_a_dataset_with_random_transforms_repeats_to_the_bit_and_its_result_goes
     options = {"model": Net, "test": test, "validation": test, "split": [range(0, 50), range(50, 120)], "updates": 40,
                "optimizer": "adam", "lr": 0.05, **QUICK}
 
-    run, again = starling.simulate(data, **options), starling.simulate(data, **options)
+    run, again = starling.simulate(data, **options), starling.simulate(data, **{**options, "output__report": True})
 
     assert (run.directory / "model.npy").read_bytes() == (again.directory / "model.npy").read_bytes()
     assert [line.split()[:2] for line in (run.directory / "split.txt").read_text().splitlines()
             if line.split()[:1] in (["0"], ["1"])] == [["0", "50"], ["1", "70"]]
+    assert (again.directory / "report.html").exists()
     net = Net().eval()
     net.load_state_dict(run.model.state_dict())
     predicted = run.model.predict(test.values)

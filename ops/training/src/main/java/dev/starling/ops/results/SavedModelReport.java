@@ -77,7 +77,9 @@ final class SavedModelReport {
                   .orElseGet(
                       () -> RowPredictions.of(assembly.model(), theta, assembly.data().test())));
     }
-
+    if (assembly.data().test().datasetFile() != null) {
+      return report; // Its samples have no columns.
+    }
     return report.withImportances(
         importances(theta, isRealTime, summary),
         "starling evaluate " + ShellWord.of(directory.root().toString()) + " --importance");

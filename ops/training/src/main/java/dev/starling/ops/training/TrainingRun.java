@@ -404,13 +404,13 @@ public final class TrainingRun {
                   assembly.data().test().size()));
     } else {
       say(
-          "%s: %s %s %d training samples with %s (%s); %d validation, %d test"
+          "%s: %s %s %d training samples%s (%s); %d validation, %d test"
               .formatted(
                   SourceSpec.displayName(run.data().source().text()),
                   NumberFormats.learners(run.learners()),
                   run.learners() == 1 ? "has" : "share",
                   assembly.trainingRows(),
-                  NumberFormats.features(featureCount(assembly)),
+                  assembly.data().train().datasetFile() == null ? " with " + NumberFormats.features(featureCount(assembly)) : "",
                   run.data().split(),
                   assembly.data().validation().size(),
                   assembly.shards().isPresent()
