@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any, Iterator, Mapping
 
 from . import _datasets
+from ._algorithms import Algorithm
 from ._files import store_blocks
 from ._frames import is_frame
 from ._keywords import spelled, wrong_argument
@@ -65,7 +66,6 @@ class Objects:
 
     def _replaced(self, value: Any, path: str) -> Any:
         key = _key(path)
-        Algorithm: Any = getattr(sys.modules.get("starling._algorithms"), "Algorithm", ())
         if key == "data.split" and (partitions := _partitions(value, path)) is not None:
             return f"file:{store_blocks([json.dumps(partitions).encode()], self._folder, 'partitions-{}.json')}"
         if key == "data.source" and _datasets.is_python_data(value):
