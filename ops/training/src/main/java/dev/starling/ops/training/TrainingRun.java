@@ -410,7 +410,9 @@ public final class TrainingRun {
                   NumberFormats.learners(run.learners()),
                   run.learners() == 1 ? "has" : "share",
                   assembly.trainingRows(),
-                  assembly.data().train().datasetFile() == null ? " with " + NumberFormats.features(featureCount(assembly)) : "",
+                  assembly.data().train().datasetFile() == null
+                      ? " with " + NumberFormats.features(featureCount(assembly))
+                      : "",
                   run.data().split(),
                   assembly.data().validation().size(),
                   assembly.shards().isPresent()
