@@ -1,38 +1,39 @@
-"""Sweeps the staleness target for AgeWeighted.java and for anchored-gossip, and draws staleness-sweep.png.
-
-Needs a JDK, pandas, Matplotlib, and the unpacked archive in STARLING_HOME. An optional argument sets the seeds.
-"""
-import os
-import subprocess
+"""Sweeps the staleness target of a GRU under latency, loss and churn. An optional argument sets the number of seeds."""
 import sys
-from pathlib import Path
 
-import matplotlib.pyplot as plt
+import torch
+from numpy import ndarray
 
 import starling
 
-library = Path(os.environ.get("STARLING_HOME") or sys.exit("set STARLING_HOME to the unpacked archive"), "lib", "*")
-subprocess.run(["javac", "-cp", library, "-d", "my-classes", Path(__file__).with_name("AgeWeighted.java")], check=True)
-os.environ["STARLING_CLASSPATH"] = os.path.abspath("my-classes")
 
-results = starling.experiment(
-    out="runs/staleness-sweep", engine="learners", seeds=int(sys.argv[1]) if sys.argv[1:] else 10,
-    claim="At equal staleness, AgeWeighted is as accurate as anchored-gossip.",
-    refuted_by="A lower accuracy of the worst learner, beyond the confidence intervals.",
-    measure=["worst-accuracy", "staleness", "mixing-weight"], against="staleness",  # the class records mixing-weight
-    sweep={"gossip.staleness-target": [1, 4, 16],
-           "run": {"learners": 8, "model": "mlp:32", "updates": 2000},
-           "data": {"source": "synthetic:teacher", "split": "dirichlet:0.1"},
-           "clock": {"kind": "paced", "update-rate": 20},
-           "steps.size": 0.1},  # one learning rate for both arms
-    arms=[{"label": "AgeWeighted", "algorithm.name": "class:AgeWeighted"},
-          {"label": "anchored-gossip", "algorithm.name": "anchored-gossip"}])
+class RowGru(torch.nn.Module):
+    def __init__(self) -> None:
+        super().__init__()
+        self.gru, self.head = torch.nn.GRU(8, 32, batch_first=True), torch.nn.Linear(32, 10)
 
-for arm, points in results.summary.groupby("arm"):
-    staleness, accuracy = (points[points["figure"] == name] for name in ("staleness", "worst-accuracy"))
-    plt.errorbar(staleness["mean"], accuracy["mean"], accuracy["standard_error"], marker="o", capsize=3, label=arm)
-plt.xscale("log", base=2)
-plt.xlabel("measured staleness (updates)")
-plt.ylabel("test accuracy of the worst learner (%), ± standard error")
-plt.legend()
-plt.savefig("staleness-sweep.png", dpi=200)
+    def forward(self, pixels: torch.Tensor) -> torch.Tensor:
+        return self.head(self.gru(pixels.reshape(-1, 8, 8))[1][0])  # reads a digit as a sequence of 8 rows
+
+
+class AgeWeighted(starling.GossipAlgorithm):
+    decay = starling.Setting(0.5, "[0, inf)", "A received model has the weight 0.5 / (1 + age)^decay.")
+
+    def on_message(self, model: ndarray, message: ndarray, sender: int, age: float) -> None:
+        model += 0.5 / (1 + age) ** self.decay * (message - model)
+
+
+if __name__ == "__main__":
+    summary = starling.experiment(
+        data="digits", split="dirichlet:0.1", model=RowGru, algorithm=AgeWeighted, out="runs/staleness-sweep",
+        claim="Stale models cost accuracy.", refuted_by="Equal accuracy at all targets.", engine="learners",
+        measure=["mean-accuracy", "staleness"], against="staleness", seeds=int(sys.argv[1]) if sys.argv[1:] else 5,
+        sweep={"gossip.staleness-target": [1, 2, 4, 8], "run": {"learners": 8, "updates": 0, "seconds": 30},
+               "clock": {"kind": "paced", "update-rate": 10}, "steps": {"optimizer": "adam", "size": 0.01},
+               "network": {"latency": "exponential:0.005", "loss": 0.05},
+               "churn": {"mean-up": "40s", "mean-down": "2s"}}).summary
+    means, errors = (summary.pivot(index="gossip_staleness_target", columns="figure", values=column)
+                     for column in ("mean", "standard_error"))
+    axes = means.plot("staleness", "mean-accuracy", yerr=errors["mean-accuracy"].to_numpy(), marker="o", legend=False,
+                      xlabel="measured staleness (updates)", ylabel="mean test accuracy (%), ± standard error")
+    axes.figure.savefig("staleness-sweep.png", dpi=200)

@@ -39,7 +39,6 @@
         <include>starling/**/*.py</include>
         <include>starling/py.typed</include>
         <include>examples/*.py</include>
-        <include>examples/*.java</include>
         <include>examples/README.md</include>
       </includes>
       <fileMode>0644</fileMode>
@@ -67,7 +66,6 @@
         <!-- The manual links to these paths. -->
         <include>ops/bench/README.md</include>
         <include>ops/python/examples/*.py</include>
-        <include>ops/python/examples/*.java</include>
         <include>ops/python/examples/README.md</include>
         <include>sim/experiments/README.md</include>
       </includes>

@@ -41,7 +41,7 @@ class ArchiveIT {
   }
 
   @Test
-  void shouldSweepTheTargetOfAUsersClassWithTheExampleScript()
+  void shouldSweepTheTargetOfAGruAndARuleInPythonWithTheExampleScript()
       throws IOException, InterruptedException {
     assumeFalse(Pytest.CURRENT.isEmpty(), "STARLING_TEST_PYTHON is not set");
     Path python = installation.home().resolve("python");
@@ -56,7 +56,7 @@ class ArchiveIT {
                     + System.getenv("PATH"));
 
     Installation.Answer answer =
-        installation.run(environment, 300, List.of(Pytest.CURRENT, "-B", script.toString(), "2"));
+        installation.run(environment, 300, List.of(Pytest.CURRENT, "-B", script.toString(), "1"));
 
     assertThat(answer.code()).as(answer.text()).isZero();
     assertThat(answer.text()).doesNotContain("has no effect");
@@ -65,8 +65,8 @@ class ArchiveIT {
     List<String> lines = Files.readAllLines(folder.resolve("runs/staleness-sweep/summary.csv"));
     List<String> header = List.of(lines.get(0).split(","));
     assertThat(lines)
-        .filteredOn(line -> line.startsWith("AgeWeighted,") && line.contains(",staleness,"))
-        .hasSize(3)
+        .filteredOn(line -> line.contains(",staleness,"))
+        .hasSize(4)
         .allSatisfy(
             line -> {
               String[] cells = line.split(",", -1);
