@@ -172,8 +172,9 @@ public final class PrivacyLedger {
         lines -> {
           List<Entry> entries = parse(lines);
           Entry entry = next.apply(entries);
-          RdpAccountant after = accountant(entries).plus(entry.mechanism());
-          if (entry.steps() == 0 || !total.map(after::isWithin).orElse(true)) {
+          if (entry.steps() == 0
+              || (total.isPresent()
+                  && !accountant(entries).plus(entry.mechanism()).isWithin(total.get()))) {
             return Optional.empty();
           }
           appended.set(entry);
