@@ -22,7 +22,8 @@ PUBLIC = {"starling.join": "_join", "starling.Member": "_member", "starling.Goss
           "starling.StarlingError": "_errors", "starling.lightning.GossipCallback": "lightning",
           "starling.transformers.GossipCallback": "transformers", "starling.train": "_scripts",
           "starling.local": "_scripts", "starling.simulate": "_scripts", "starling.experiment": "_scripts",
-          "starling.Run": "_results", "starling.Experiment": "_results", "starling.Model": "_results"}
+          "starling.fetch": "_scripts", "starling.Run": "_results", "starling.Experiment": "_results",
+          "starling.Model": "_results"}
 PUBLIC |= {f"starling.{name}": "_algorithms" for name in (
     "Algorithm", "GossipAlgorithm", "AsynchronousAlgorithm", "SynchronousAlgorithm", "AlgorithmContext", "Setting",
     "Metric")}
