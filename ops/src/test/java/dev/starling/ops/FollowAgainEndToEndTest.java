@@ -58,7 +58,7 @@ class FollowAgainEndToEndTest {
 
       CompletableFuture<Capture> following = CompletableFuture.supplyAsync(() -> resume(node, out));
       await("more rows", () -> following.isDone() || rows(out) >= before.size() + 2);
-      client.endRun("");
+      client.endRun(client.status().runId());
       Capture followed = following.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       assertThat(followed.exit()).as(followed.err()).isEqualTo(ExitCode.OK);
       assertThat(followed.err()).contains(" is in progress: following it");
@@ -78,7 +78,7 @@ class FollowAgainEndToEndTest {
       kill(submit(node, out), out, "KILL");
       assertThat(Capture.of("train", "--resume", out.toString()).err())
           .contains("it was submitted to a cluster: reattach with --cluster HOST");
-      client.endRun("");
+      client.endRun(client.status().runId());
       await("the end of the run", () -> client.status().runId().isEmpty());
 
       Capture fetched = resume(node, out);
@@ -111,7 +111,8 @@ class FollowAgainEndToEndTest {
     try (ClusterNode node = start();
         ClusterClient client = clientOf(node)) {
       BlockingQueue<RunEvent> events = new LinkedBlockingQueue<>();
-      client.submit(config.describe("refused").withDataFingerprint("other data"), events::add);
+      client.submit(
+          config.describe("refused").withDataFingerprint("other data"), List.of(), events::add);
       await("the refusal", () -> events.stream().anyMatch(RunEvent.Refused.class::isInstance));
 
       assertThat(resume(node, out.root()).err())

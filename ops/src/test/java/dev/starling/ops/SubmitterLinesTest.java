@@ -70,7 +70,7 @@ class SubmitterLinesTest {
         ClusterClient.connect(
             cluster, HostPort.parse(node.address(), 0), Optional.empty(), ConfigFactory.empty())) {
       CompletableFuture<RunEvent> first = new CompletableFuture<>();
-      other.submit(endless.describe("other"), first::complete);
+      other.submit(endless.describe("other"), List.of(), first::complete);
       assertThat(first.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).isLast()).isFalse();
 
       Capture refused = train("refused", " --no-wait");

@@ -13,6 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import java.util.Set;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -63,6 +64,24 @@ public enum Platform {
     return !ManagementFactory.getRuntimeMXBean()
         .getInputArguments()
         .contains("-XX:TieredStopAtLevel=1");
+  }
+
+  /**
+   * Returns {@code starling} in the directory that a variable of the XDG Base Directory
+   * Specification names, or else in {@code fallback} below the home directory. As specified, a
+   * relative path in a variable is ignored. The result is relative only for a user without a home.
+   */
+  public static Path userDirectory(
+      Map<String, String> environment, String variable, String fallback) {
+    Path given = Path.of(environment.getOrDefault(variable, ""));
+    Path home = Path.of(environment.getOrDefault("HOME", ""));
+    home = home.isAbsolute() ? home : Path.of(System.getProperty("user.home"));
+    return (given.isAbsolute() ? given : home.resolve(fallback)).resolve("starling");
+  }
+
+  /** Returns {@code starling/NAME} in the user's cache directory. */
+  public static Path userCache(String name) {
+    return userDirectory(System.getenv(), "XDG_CACHE_HOME", ".cache").resolve(name);
   }
 
   /** Returns the name for messages. */

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import org.agrona.concurrent.NoOpIdleStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,14 @@ class PlatformTest {
   })
   void shouldKnowTheNamesThatJavaReports(String osName, Platform expected) {
     assertThat(Platform.of(osName)).isEqualTo(expected);
+  }
+
+  @Test
+  void shouldFindAUsersDirectoryByItsVariableAndElseInTheHome() {
+    assertThat(Platform.userDirectory(Map.of("HOME", "/home/a", "X", "/big"), "X", ".cache"))
+        .isEqualTo(Path.of("/big/starling"));
+    assertThat(Platform.userDirectory(Map.of("HOME", "/home/a", "X", "relative"), "X", ".cache"))
+        .isEqualTo(Path.of("/home/a/.cache/starling"));
   }
 
   @Test

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -43,20 +42,6 @@ public final class BaselineCache {
    */
   public BaselineCache(Path directory) {
     this.directory = directory;
-  }
-
-  /**
-   * Returns the user's cache directory: {@code starling/bounds} under {@code XDG_CACHE_HOME}, or
-   * under {@code .cache} in the user's home.
-   *
-   * @param environment the process's environment variables
-   */
-  public static Path defaultDirectory(Map<String, String> environment, Path home) {
-    String cache = environment.getOrDefault("XDG_CACHE_HOME", "");
-    // The XDG Base Directory Specification says to ignore a relative path.
-    Path base =
-        !cache.isBlank() && Path.of(cache).isAbsolute() ? Path.of(cache) : home.resolve(".cache");
-    return base.resolve("starling").resolve("bounds");
   }
 
   /** Returns the baselines stored under {@code key}; empty if they are absent or unreadable. */

@@ -6,7 +6,6 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.Setting;
-import dev.starling.baseline.BaselineCache;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.keys.Key;
@@ -308,7 +307,7 @@ public final class RunConfig {
     return settings.get(Keys.BASELINES_ENABLED);
   }
 
-  /** Returns the baseline cache's directory; empty for {@link BaselineCache#defaultDirectory}. */
+  /** Returns the baseline cache's directory; empty for that in the user's cache. */
   public Optional<Path> baselineCache() {
     String text = settings.get(Keys.BASELINES_CACHE);
     return text.isEmpty() ? Optional.empty() : Optional.of(path("bounds.cache", text));

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,18 +123,6 @@ class BaselineCacheTest {
 
     assertThatExceptionOfType(IOException.class)
         .isThrownBy(() -> new BaselineCache(file.resolve("below")).store(KEY, BOUNDS));
-  }
-
-  @Test
-  void shouldLiveInTheCacheOfTheUser() {
-    Path home = Path.of("/home/user");
-
-    assertThat(BaselineCache.defaultDirectory(Map.of(), home))
-        .isEqualTo(Path.of("/home/user/.cache/starling/bounds"));
-    assertThat(BaselineCache.defaultDirectory(Map.of("XDG_CACHE_HOME", "/big/cache"), home))
-        .isEqualTo(Path.of("/big/cache/starling/bounds"));
-    assertThat(BaselineCache.defaultDirectory(Map.of("XDG_CACHE_HOME", "relative"), home))
-        .isEqualTo(Path.of("/home/user/.cache/starling/bounds"));
   }
 
   @Test

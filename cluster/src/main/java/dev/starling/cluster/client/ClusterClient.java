@@ -320,11 +320,6 @@ public final class ClusterClient implements AutoCloseable {
     return Owner.of(credential);
   }
 
-  /** Submits a run without the files of a run directory. */
-  public void submit(RunDescription run, Consumer<RunEvent> listener) {
-    submit(run, List.of(), listener);
-  }
-
   /**
    * Submits a run, and repeats that until an event arrives, because the contact node or the
    * coordinator may be lost meanwhile. By default its frames are encrypted.
@@ -419,13 +414,12 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Asks the coordinator to end a run early, with a result; "" means the run in progress. A client
-   * that follows the run can name and end it even after the contact node has gone.
+   * Asks the coordinator to end a run early, with a result. A client that follows the run can end
+   * it even after the contact node has gone.
    */
   public void endRun(String runId) {
     gate.tell(new CoordinatorMessage.EndRun(runId, ""));
-    // A second request without an id could end the next run.
-    if (coordinator != null && !runId.isEmpty()) {
+    if (coordinator != null) {
       coordinator.tell(new CoordinatorMessage.EndRun(runId, ""));
     }
   }

@@ -18,7 +18,7 @@ public final class Owner {
   private Owner() {}
 
   /** Returns the name in the certificate, or else {@code USER@HOST}. */
-  static String of(TlsCredential credential) {
+  public static String of(TlsCredential credential) {
     String user = System.getenv().getOrDefault("USER", System.getProperty("user.name"));
     return credential
         .certificates()

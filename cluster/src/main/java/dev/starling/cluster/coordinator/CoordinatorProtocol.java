@@ -271,8 +271,7 @@ final class CoordinatorProtocol {
                   queue.active(),
                   coordinator.clock().nanoTime()));
     } else if (request instanceof CoordinatorMessage.EndRun end) {
-      (end.runId().isEmpty() ? queue.first() : queue.find(end.runId()))
-          .ifPresent(run -> stop(run.part().runId(), end.by()));
+      queue.find(end.runId()).ifPresent(run -> stop(end.runId(), end.by()));
     }
   }
 

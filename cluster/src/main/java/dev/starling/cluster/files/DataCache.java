@@ -1,6 +1,5 @@
 package dev.starling.cluster.files;
 
-import dev.starling.baseline.BaselineCache;
 import dev.starling.cluster.files.FileMessage.FileEntry;
 import dev.starling.cluster.files.FileMessage.FileSet;
 import dev.starling.data.Digests;
@@ -46,8 +45,7 @@ public record DataCache(Path root, String owner, long maxBytes) {
 
   /** Returns {@code starling/received} in the user's cache directory. */
   public static Path defaultRoot() {
-    return BaselineCache.defaultDirectory(System.getenv(), Path.of(System.getProperty("user.home")))
-        .resolveSibling("received");
+    return Platform.userCache("received");
   }
 
   private Path directory() {

@@ -81,7 +81,6 @@ public interface CoordinatorMessage extends ControlMessage {
   /**
    * Ends a run early, with a result, or takes it out of the queue.
    *
-   * @param runId empty for the current run
    * @param by the user who asks; empty for the run's own client
    */
   record EndRun(String runId, String by) implements CoordinatorMessage {}

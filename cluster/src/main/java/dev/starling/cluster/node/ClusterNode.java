@@ -187,7 +187,12 @@ public final class ClusterNode implements AutoCloseable {
 
   /** Asks the coordinator to end a run early, with a result. */
   public void endRun(String runId) {
-    coordinator.tell(new CoordinatorMessage.EndRun(runId, ""));
+    stopRun(runId, "");
+  }
+
+  /** Ends a run that may be another's, whose owner is told that {@code by} has stopped it. */
+  public void stopRun(String runId, String by) {
+    coordinator.tell(new CoordinatorMessage.EndRun(runId, by));
   }
 
   /**

@@ -212,9 +212,7 @@ final class SiteConnection implements AutoCloseable {
     try {
       JoinProbe.require(address, self.credentials().credential(), CONNECT_MS);
       return new MisfitException(
-          "the node at %s is not a site: a site starts with --site DIR. From other nodes, fetch results with: starling train --resume RUN_DIR --cluster HOST"
-              .formatted(address),
-          fault);
+          "the node at %s is not a site: a site starts with --site DIR".formatted(address), fault);
     } catch (SiteFoundException isSite) {
       return fault;
     } catch (NodeException problem) {

@@ -32,10 +32,6 @@ public final class Token implements TlsCredential {
   private final X500Principal subject;
   private TokenIdentity identity;
 
-  private Token(byte[] secret, String source) {
-    this(secret, source, TokenIdentity.SUBJECT);
-  }
-
   private Token(byte[] secret, String source, X500Principal subject) {
     this.subject = subject;
     this.secret = secret;
@@ -46,7 +42,7 @@ public final class Token implements TlsCredential {
   public static Token random() {
     byte[] secret = new byte[BYTES];
     new SecureRandom().nextBytes(secret);
-    return new Token(secret, "this process's memory");
+    return new Token(secret, "this process's memory", TokenIdentity.SUBJECT);
   }
 
   /**
@@ -62,7 +58,7 @@ public final class Token implements TlsCredential {
           source + " must hold a token of 32 hexadecimal digits, as 'starling token' prints it",
           null);
     }
-    return new Token(HexFormat.of().parseHex(digits), source);
+    return new Token(HexFormat.of().parseHex(digits), source, TokenIdentity.SUBJECT);
   }
 
   /** Returns {@link #of} this process's environment. */
@@ -93,12 +89,13 @@ public final class Token implements TlsCredential {
 
   /** Returns {@code starling/token} in {@code XDG_CONFIG_HOME}, or else in {@code ~/.config}. */
   public static Path ownFile(Map<String, String> environment) {
-    Path base = Path.of(environment.getOrDefault("XDG_CONFIG_HOME", ""));
-    // The XDG Base Directory Specification says to ignore a relative path.
-    if (!base.isAbsolute()) {
-      base = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")), ".config");
+    Path file = Platform.userDirectory(environment, "XDG_CONFIG_HOME", ".config").resolve("token");
+    // In the working directory, other users might read a token, or put one of their own.
+    if (!file.isAbsolute()) {
+      throw new NodeException(
+          "this user has no home directory for a token: set XDG_CONFIG_HOME or " + VARIABLE, null);
     }
-    return base.resolve("starling").resolve("token");
+    return file;
   }
 
   /**

@@ -31,7 +31,7 @@ class DriverOutageTest {
             ClusterClient.connect(
                 cluster, TestRun.addressOf(first), Optional.empty(), ConfigFactory.empty())) {
       TestRun.awaitNodes(client, 2);
-      client.submit(paced(), run.events::add);
+      client.submit(paced(), List.of(), run.events::add);
       run.awaitUpdates(20);
       assertThat(client.status().outages()).isEmpty();
       ProcessHandle driver = driver();

@@ -53,7 +53,7 @@ class RollingRestartTest {
         ClusterClient.connect(
             cluster, TestRun.addressOf(nodes.getLast()), Optional.empty(), ConfigFactory.empty())) {
       TestRun.awaitNodes(client, names.size());
-      client.submit(describe("rolling", learners, 1_000_000, 50), run.events::add);
+      client.submit(describe("rolling", learners, 1_000_000, 50), List.of(), run.events::add);
       run.awaitUpdates(100);
       for (String name : names) {
         try (ClusterNode oldest = nodes.removeFirst()) {

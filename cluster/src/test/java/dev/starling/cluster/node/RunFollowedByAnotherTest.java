@@ -37,7 +37,7 @@ class RunFollowedByAnotherTest {
         ClusterNode second = TestRun.startStanding(cluster, "second", first)) {
       try (ClusterClient goesAway = clientOf(second)) {
         TestRun.awaitNodes(goesAway, 2);
-        goesAway.submit(paced("followed", UNTIL_STOPPED), submitted.events::add);
+        goesAway.submit(paced("followed", UNTIL_STOPPED), List.of(), submitted.events::add);
         submitted.awaitUpdates(10);
       }
       try (ClusterClient comes = clientOf(second)) {
@@ -73,7 +73,7 @@ class RunFollowedByAnotherTest {
         ClusterNode second = TestRun.startStanding(cluster, "second", first)) {
       try (ClusterClient goesAway = clientOf(first)) {
         TestRun.awaitNodes(goesAway, 2);
-        goesAway.submit(paced("ended", 60), submitted.events::add);
+        goesAway.submit(paced("ended", 60), List.of(), submitted.events::add);
         assertThat(submitted.next()).isEqualTo(new RunEvent.Begun(2, LEARNERS));
       }
       try (ClusterClient comes = clientOf(first)) {
@@ -97,7 +97,7 @@ class RunFollowedByAnotherTest {
         Map<Integer, float[]> models = modelsOf(left, comes);
         LinkTable links = comes.readLinks(paced("ended", 60), left);
         submitted.events.clear();
-        comes.submit(paced("next", UNTIL_STOPPED), submitted.events::add);
+        comes.submit(paced("next", UNTIL_STOPPED), List.of(), submitted.events::add);
         submitted.awaitUpdates(1);
         TestRun.awaitStatus(comes, "the stored results", status -> !status.waiting().isEmpty());
         assertThat(comes.status().waiting())
@@ -123,7 +123,7 @@ class RunFollowedByAnotherTest {
         ClusterClient client = clientOf(only)) {
       assertThat(client.follow("none", 0, followed.events::add))
           .isEqualTo(new RunEvent.Unknown("none"));
-      client.submit(paced("one", UNTIL_STOPPED), submitted.events::add);
+      client.submit(paced("one", UNTIL_STOPPED), List.of(), submitted.events::add);
       submitted.awaitUpdates(5);
       assertThat(client.follow("other", 0, followed.events::add))
           .isEqualTo(new RunEvent.Unknown("other"));

@@ -71,7 +71,7 @@ class RunOnEveryCoreTest {
       assertThat(first.status().nodes())
           .extracting(node -> node.capacity().lanes())
           .containsExactly(1, 2);
-      client.submit(primal("joined", 4, 1_000_000), run.events::add);
+      client.submit(primal("joined", 4, 1_000_000), List.of(), run.events::add);
       awaitShares(client, 1, 3);
 
       try (ClusterNode third = start(standing("c", 2, first))) {
@@ -101,7 +101,7 @@ class RunOnEveryCoreTest {
 
       try (ClusterNode second = start(standing("b", 1, first))) {
         client.awaitNodes(2, Duration.ofMinutes(1), () -> {});
-        client.submit(primal("short", 2, 20), run.events::add);
+        client.submit(primal("short", 2, 20), List.of(), run.events::add);
 
         assertThat(TestRun.resultOf(run.awaitEnd()).test()).hasSize(2);
         assertThat(threadsOfLearners(second)).containsExactly("lane-0");

@@ -96,9 +96,10 @@ class RunOnOneNodeTest {
       assertThat(second)
           .isEqualTo(
               new RunEvent.Refused("run first is in progress: stop it or wait for it to finish"));
-      node.endRun("first");
+      node.stopRun("first", "bob@lab");
       RunResult stopped = TestRun.resultOf(first.awaitEnd());
       assertThat(stopped.end()).isEqualTo(RunEnd.STOPPED);
+      assertThat(stopped.stoppedBy()).isEqualTo("bob@lab");
       RunResult third = TestRun.resultOf(new TestRun().run(node, TestRun.describe("third", 3, 50)));
       assertThat(third.test()).hasSize(3);
     }

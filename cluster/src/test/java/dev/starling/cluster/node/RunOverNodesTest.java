@@ -47,7 +47,7 @@ class RunOverNodesTest {
         ClusterClient client = clientOf(third)) {
       TestRun.awaitNodes(client, 3);
       // At a low rate, scheduling delays add little to the staleness.
-      client.submit(paced("over-three", 40, 5), run.events::add);
+      client.submit(paced("over-three", 40, 5), List.of(), run.events::add);
       RunResult result = TestRun.resultOf(run.awaitEnd());
 
       assertThat(result.end()).isEqualTo(RunEnd.UPDATES);
@@ -81,7 +81,7 @@ class RunOverNodesTest {
         ClusterNode third = TestRun.startStanding(cluster, "third", first);
         ClusterClient client = clientOf(third)) {
       TestRun.awaitNodes(client, 3);
-      client.submit(paced("coordinator-leaves", 600), run.events::add);
+      client.submit(paced("coordinator-leaves", 600), List.of(), run.events::add);
       run.awaitUpdates(40);
       first.leave();
       CompletableFuture<NodeEnd> ended =
@@ -112,7 +112,7 @@ class RunOverNodesTest {
         ClusterNode second = TestRun.startStanding(cluster, "second", first);
         ClusterClient client = clientOf(second)) {
       TestRun.awaitNodes(client, 2);
-      client.submit(paced("stopped", 100_000), run.events::add);
+      client.submit(paced("stopped", 100_000), List.of(), run.events::add);
       run.awaitUpdates(20);
       client.stopNodes("");
       RunResult result = TestRun.resultOf(run.awaitEnd());
@@ -137,7 +137,7 @@ class RunOverNodesTest {
         ClusterClient client = clientOf(first)) {
       TestRun.awaitNodes(client, 2);
       RunDescription description = paced("goes-after-the-end", 20);
-      client.submit(description, run.events::add);
+      client.submit(description, List.of(), run.events::add);
       RunResult result = TestRun.resultOf(run.awaitEnd());
       second.leave();
       second.whenEnded().toCompletableFuture().get(60, TimeUnit.SECONDS);
@@ -163,7 +163,7 @@ class RunOverNodesTest {
   void shouldGiveLearnersToANodeThatJoins() {
     try (ClusterNode first = TestRun.startStanding(cluster, "first");
         ClusterClient client = clientOf(first)) {
-      client.submit(paced("joined", UNTIL_STOPPED), run.events::add);
+      client.submit(paced("joined", UNTIL_STOPPED), List.of(), run.events::add);
       long before = run.awaitUpdates(40).updatesMin();
       try (ClusterNode second = TestRun.startStanding(cluster, "second", first)) {
         assertThat(second.others()).isNotEmpty();

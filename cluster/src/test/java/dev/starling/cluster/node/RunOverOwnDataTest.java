@@ -21,6 +21,7 @@ import dev.starling.run.RunDescription;
 import dev.starling.summary.RunEnd;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -52,7 +53,7 @@ class RunOverOwnDataTest {
         ClusterNode third = node("b", first);
         ClusterClient client = clientOf(second)) {
       TestRun.awaitNodes(client, 3);
-      client.submit(own("everywhere", LEARNERS, 200, "law", 0), run.events::add);
+      client.submit(own("everywhere", LEARNERS, 200, "law", 0), List.of(), run.events::add);
       RunResult result = TestRun.resultOf(run.awaitEnd());
 
       assertThat(result.end()).isEqualTo(RunEnd.UPDATES);
@@ -75,7 +76,7 @@ class RunOverOwnDataTest {
         ClusterNode second = nodeOver(OwnDataFiles.ofClass(place, "eight", 8), "eight", first);
         ClusterClient client = clientOf(first)) {
       TestRun.awaitNodes(client, 2);
-      client.submit(own("apart", 4, 100, "fixed", 0), run.events::add);
+      client.submit(own("apart", 4, 100, "fixed", 0), List.of(), run.events::add);
       RunResult result = TestRun.resultOf(run.awaitEnd());
 
       assertThat(result.test())
@@ -92,7 +93,7 @@ class RunOverOwnDataTest {
         ClusterNode third = node("c", first);
         ClusterClient client = clientOf(second)) {
       TestRun.awaitNodes(client, 3);
-      client.submit(own("departed", LEARNERS, 500, "law", 0), run.events::add);
+      client.submit(own("departed", LEARNERS, 500, "law", 0), List.of(), run.events::add);
       run.awaitUpdates(40);
       // The oldest keeps the run, so that another has to go on with it.
       first.leave();
@@ -119,7 +120,8 @@ class RunOverOwnDataTest {
       ClusterNode third = nodeOver(itsData, "c", first);
       try {
         TestRun.awaitNodes(client, 3);
-        client.submit(own("returned", LEARNERS, UNTIL_STOPPED, "law", 0), run.events::add);
+        client.submit(
+            own("returned", LEARNERS, UNTIL_STOPPED, "law", 0), List.of(), run.events::add);
         run.awaitUpdates(LEFT_AFTER);
         third.leave();
         third.whenEnded().toCompletableFuture().get(60, TimeUnit.SECONDS);
@@ -148,7 +150,7 @@ class RunOverOwnDataTest {
         ClusterNode second = TestRun.startStanding(cluster, "b", first);
         ClusterClient client = clientOf(first)) {
       TestRun.awaitNodes(client, 2);
-      client.submit(own("empty-handed", LEARNERS, 100, "law", 0), run.events::add);
+      client.submit(own("empty-handed", LEARNERS, 100, "law", 0), List.of(), run.events::add);
 
       assertThat(run.awaitEnd())
           .isEqualTo(
@@ -164,7 +166,7 @@ class RunOverOwnDataTest {
   void shouldRefuseDataThatDoNotFitWithBothValues() {
     try (ClusterNode first = node("a");
         ClusterClient client = clientOf(first)) {
-      client.submit(over("fashion-mini", "unlike", 2, 100, "law", 0), run.events::add);
+      client.submit(over("fashion-mini", "unlike", 2, 100, "law", 0), List.of(), run.events::add);
 
       assertThat(run.awaitEnd())
           .isEqualTo(

@@ -69,6 +69,14 @@ class TokenTest {
   }
 
   @Test
+  void theOwnTokenIsNeverInTheWorkingDirectory() {
+    for (String relative : List.of("", "?", "home")) {
+      assertThat(Token.ownFile(Map.of("HOME", relative, "XDG_CONFIG_HOME", relative)))
+          .isEqualTo(Path.of(System.getProperty("user.home"), ".config/starling/token"));
+    }
+  }
+
+  @Test
   void aMalformedTokenIsRefusedWithoutBeingQuoted() {
     String token = Token.random().reveal();
     for (String text : List.of("", "secret", token.substring(1), token + "0", "g".repeat(32))) {

@@ -5,6 +5,7 @@ import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.aeron.UdpMtu;
+import dev.starling.cluster.client.ClientAddress;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.JvmFlags;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletionException;
  */
 public final class StarlingNode implements AutoCloseable {
   private final NodeOptions options;
+  private final NodeSettings settings;
   private final Interruption interruption = Interruption.none();
 
   /** Completes with the node's address once the node is up. */
@@ -47,9 +49,9 @@ public final class StarlingNode implements AutoCloseable {
 
   private StarlingNode(NodeOptions options) {
     this.options = options;
+    settings = settings(options);
     LongRunningNode node =
-        new LongRunningNode(
-            settings(options), SilentConsole.CONSOLE, interruption, Timeline.NONE, this::up);
+        new LongRunningNode(settings, SilentConsole.CONSOLE, interruption, Timeline.NONE, this::up);
     thread = Daemons.create("starling-node", () -> run(node));
   }
 
@@ -67,15 +69,11 @@ public final class StarlingNode implements AutoCloseable {
   public static StarlingNode start(NodeOptions options) {
     try {
       JvmFlags.require();
-    } catch (NodeException fault) {
-      throw StarlingException.of(fault);
-    }
-    StarlingNode node = new StarlingNode(options);
-    node.thread.start();
-    try {
+      StarlingNode node = new StarlingNode(options);
+      node.thread.start();
       node.address.join();
       return node;
-    } catch (CompletionException fault) {
+    } catch (NodeException | CompletionException fault) {
       throw StarlingException.of(fault);
     }
   }
@@ -116,7 +114,8 @@ public final class StarlingNode implements AutoCloseable {
     return ClusterClient.connect(
         options.cluster(),
         HostPort.parse(address(), NodePorts.DEFAULT_CONTROL),
-        Optional.empty(),
+        ClientAddress.ANY,
+        settings.tls(),
         ConfigFactory.empty());
   }
 

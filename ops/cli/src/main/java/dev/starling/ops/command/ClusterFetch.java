@@ -5,7 +5,6 @@ import dev.starling.cluster.client.Owner;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.messages.StoredOutcome;
-import dev.starling.data.SourceKind;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.RunFailedException;
@@ -70,7 +69,7 @@ record ClusterFetch(
       throw new RunFailedException("no node with a model of run " + runId + " is reachable", null);
     }
     RunDescription run = outcome.run();
-    if (!run.pythonCode().isEmpty() || run.data().source().kind() == SourceKind.DATASET) {
+    if (!run.pythonCode().isEmpty()) {
       StoredCode.requireTrust(Path.of(runId), "a model, an algorithm or a data set", "");
     }
     FetchedRun fetched = new FetchedRun(cluster, run, RunDirectory.at(out));

@@ -8,6 +8,7 @@ import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.aeron.UdpMtu;
+import dev.starling.cluster.client.Owner;
 import dev.starling.cluster.files.DataCache;
 import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.measure.NodeStrength;
@@ -43,12 +44,12 @@ import dev.starling.ops.process.Versions;
 import dev.starling.ops.sites.RunningSite;
 import dev.starling.ops.training.TimelineOutput;
 import dev.starling.ops.web.ClusterPage;
+import dev.starling.platform.Platform;
 import dev.starling.site.SiteDirectory;
 import dev.starling.timeline.Timeline;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.agrona.concurrent.SystemEpochClock;
@@ -380,7 +381,7 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
               console,
               interruption,
               lanes,
-              node -> page.follow(node::status, node::endRun))
+              node -> page.follow(node::status, id -> node.stopRun(id, Owner.of(settings.tls()))))
           .run()
           .number();
     }
@@ -434,13 +435,9 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
     return count;
   }
 
-  /** Follows the XDG Base Directory Specification, which says to ignore a relative path. */
   private static Path resultsOf(String clusterName, String nodeName) {
-    Map<String, String> environment = System.getenv();
-    Path given = Path.of(environment.getOrDefault("XDG_STATE_HOME", ""));
-    String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
-    return (given.isAbsolute() ? given : Path.of(home, ".local", "state"))
-        .resolve(Path.of("starling", "results", clusterName, nodeName.replaceAll("[^\\w-]", "_")));
+    return Platform.userDirectory(System.getenv(), "XDG_STATE_HOME", ".local/state")
+        .resolve(Path.of("results", clusterName, nodeName.replaceAll("[^\\w-]", "_")));
   }
 
   private long dataCacheBytes() {

@@ -446,7 +446,7 @@ public final class TrainCommand extends TrainingCommand {
   private int train(TrainRequest request, Trainer trainer) throws InterruptedException {
     TrainingRun run = newRun(withSender(request), trainer);
     if (standing != null) {
-      run.nameCluster(ClusterOption.text(standing.node, standing.name));
+      run.nameCluster(ClusterOption.text(standing.node, standing.name, standing.tls));
       if (standing.detaches && trainer instanceof RemoteTrainer) {
         run.detach();
       }

@@ -53,16 +53,17 @@ public final class ClusterOption {
 
   @Mixin private TlsOptions tls;
 
-  /** Returns the address and the name as options of a suggested command. */
+  /** Returns the address, the name and the certificate as options of a suggested command. */
   public String text() {
-    return text(node, name);
+    return text(node, name, tls.files);
   }
 
-  /** Formats a node's address and its cluster's name as options of a suggested command. */
-  public static String text(String node, String name) {
+  /** Formats the options of a suggested command; {@code tls} is null with a token. */
+  public static String text(String node, String name, TlsOptions.Files tls) {
     return "--cluster "
         + ShellWord.of(node)
-        + (name.equals(DEFAULT_NAME) ? "" : " --cluster-name " + ShellWord.of(name));
+        + (name.equals(DEFAULT_NAME) ? "" : " --cluster-name " + ShellWord.of(name))
+        + (tls == null ? "" : tls.text());
   }
 
   /** Connects to the site given by {@code --cluster}, and finds the others. */

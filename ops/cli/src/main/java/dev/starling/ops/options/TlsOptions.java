@@ -3,6 +3,7 @@ package dev.starling.ops.options;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.ops.terminal.ShellWord;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.ArgGroup;
@@ -11,7 +12,7 @@ import picocli.CommandLine.Option;
 /** Options for mutual TLS between nodes, and between a command and a node. */
 public final class TlsOptions {
   @ArgGroup(exclusive = false)
-  private Files files;
+  Files files;
 
   /** Key, certificate and certificate authority; either their directory or all three files. */
   public static final class Files {
@@ -56,6 +57,18 @@ public final class TlsOptions {
                 + " in their place");
       }
       return new TlsSettings(key, certificate, authority);
+    }
+
+    /** Returns the given options for a suggested command, each after a space. */
+    String text() {
+      return word("--tls", directory)
+          + word("--tls-key", key)
+          + word("--tls-certificate", certificate)
+          + word("--tls-authority", authority);
+    }
+
+    private static String word(String option, Path file) {
+      return file == null ? "" : " " + option + " " + ShellWord.of(file.toString());
     }
   }
 

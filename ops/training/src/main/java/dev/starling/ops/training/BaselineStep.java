@@ -9,12 +9,12 @@ import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.Outcome;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.WorkProgress;
+import dev.starling.platform.Platform;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.RunEnd;
 import dev.starling.summary.RunMeasurements;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import org.agrona.concurrent.SystemNanoClock;
@@ -116,7 +116,8 @@ final class BaselineStep {
     // A model whose code may change between runs has no cache key.
     Optional<BaselineKey> key = BaselineKey.of(assembly, updates, outcome.measured().seconds());
     BaselineCache cache =
-        new BaselineCache(request.config().baselineCache().orElseGet(BaselineStep::cache));
+        new BaselineCache(
+            request.config().baselineCache().orElseGet(() -> Platform.userCache("bounds")));
     Optional<Baselines> known = key.flatMap(cache::find);
     if (known.isPresent()) {
       return known.get();
@@ -183,10 +184,5 @@ final class BaselineStep {
     } catch (IOException fault) {
       console.note("cannot cache the baselines for the next run: " + fault.getMessage());
     }
-  }
-
-  private static Path cache() {
-    return BaselineCache.defaultDirectory(
-        System.getenv(), Path.of(System.getProperty("user.home")));
   }
 }

@@ -1,6 +1,5 @@
 package dev.starling.ops.training;
 
-import dev.starling.baseline.BaselineCache;
 import dev.starling.checkpoint.CheckpointSurvey;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.client.ClusterClient;
@@ -8,6 +7,7 @@ import dev.starling.config.DataDownload;
 import dev.starling.data.DataException;
 import dev.starling.ops.resume.RunStorage;
 import dev.starling.ops.terminal.Console;
+import dev.starling.platform.Platform;
 import dev.starling.run.RunDescription;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,9 +37,7 @@ public final class ClusterStorage {
 
   /** Returns empty after a failure, so that the run reports the missing file as any run does. */
   private Optional<Path> download(List<Path> paths) {
-    Path cache =
-        BaselineCache.defaultDirectory(System.getenv(), Path.of(System.getProperty("user.home")))
-            .resolveSibling("data");
+    Path cache = Platform.userCache("data");
     try {
       return Optional.of(cluster.get().files().downloadData(paths, cache, console::note));
     } catch (DataException | NodeException unavailable) {

@@ -268,7 +268,7 @@ public final class TrainingRun {
         "fetch with  starling fetch %s %s%s"
             .formatted(
                 run.id(),
-                clusterOptions,
+                clusterOptions + trustOption(),
                 request.config().outputDirectory().isPresent() ? " --out " + out : ""));
     text.println("directory   " + directory.root());
     console.result().println(request.json() ? "{\"id\":\"" + run.id() + "\"}" : run.id());
@@ -315,7 +315,12 @@ public final class TrainingRun {
   private String resumeCommand() {
     return "starling train --resume "
         + ShellWord.of(directory.root().toString())
-        + (trainer.outlivesClient() ? " " + clusterOptions : "");
+        + (trainer.outlivesClient() ? " " + clusterOptions : "")
+        + trustOption();
+  }
+
+  private String trustOption() {
+    return run.pythonCode().isEmpty() ? "" : " --trust-code";
   }
 
   /** Names the scheduled changes that a complete run has not reached. */

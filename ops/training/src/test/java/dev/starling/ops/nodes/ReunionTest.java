@@ -88,7 +88,7 @@ class ReunionTest {
             "clock.kind=paced",
             "clock.update-rate=5");
     try (ClusterClient client = nodes.connect(list.get(1))) {
-      client.submit(RunConfig.load(Optional.empty(), keys).describe("run"), event -> {});
+      client.submit(RunConfig.load(Optional.empty(), keys).describe("run"), List.of(), event -> {});
       awaitLearners(list.get(1), 1, 1);
       first.end();
       awaitLearners(list.get(1), 2);
