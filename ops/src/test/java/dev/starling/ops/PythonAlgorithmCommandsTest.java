@@ -1,13 +1,16 @@
 package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.starling.ops.process.ExitCode;
+import dev.starling.python.PythonWorker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs algorithms in Python from the command line, with built-in models. */
 @Tag("system")
-@Tag("concurrent")
 class PythonAlgorithmCommandsTest {
   private static final String RUN =
       " --data digits --model softmax --learners 4 --no-baselines --quiet --set output.report=false";
@@ -58,7 +60,14 @@ class PythonAlgorithmCommandsTest {
 
   @BeforeEach
   void writeRules() throws IOException {
+    assumeFalse(Pytest.CURRENT.isEmpty(), "STARLING_TEST_PYTHON is not set");
+    System.setProperty(PythonWorker.PROPERTY, Pytest.CURRENT);
     code = "python:" + Files.writeString(folder.resolve("rules.py"), RULES) + ":";
+  }
+
+  @AfterEach
+  void forgetPython() {
+    System.clearProperty(PythonWorker.PROPERTY);
   }
 
   @Test

@@ -44,6 +44,9 @@ class PythonAlgorithmTest {
 
   @BeforeAll
   static void copyRules() throws IOException, InterruptedException {
+    System.setProperty(
+        PythonWorker.PROPERTY,
+        System.getenv().getOrDefault(PythonWorker.VARIABLE, "/usr/bin/python3"));
     assumeTrue(
         new ProcessBuilder("env", PythonWorker.interpreter(), "-c", "import numpy")
                 .start()

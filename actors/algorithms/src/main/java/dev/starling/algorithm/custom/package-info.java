@@ -1,6 +1,6 @@
 /**
- * The interfaces for a user's own algorithm, selected by {@code --algorithm class:NAME}. See
- * docs/extending.md.
+ * The interfaces for a user's own algorithm, selected by {@code --algorithm class:NAME}. The Python
+ * package mirrors them in {@code _algorithms.py}, so change both together. See docs/extending.md.
  *
  * <p>A class implements {@code GossipAlgorithm}, {@code AsynchronousAlgorithm} or {@code
  * SynchronousAlgorithm}. {@code CustomAlgorithm} has the methods that these share, and the class
