@@ -43,6 +43,8 @@ rem The loops over a model are vectorized only by C2. They work in short blocks,
 set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,dev.starling.params.AdamKernel::*,0.02"
 set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,dev.starling.params.FloatWindow::*,0.02"
 set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,dev.starling.model.Activation*::*,0.02"
+set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.CounterMode::*,0.005"
+set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.GHASH::*,0.005"
 rem The lanes of train share the cores with C2. With less inlining, C2 does not compile the same code into many callers.
 if "%~1"=="train" set "_flags=%_flags% -XX:InlineSmallCode=500 -XX:FreqInlineSize=80"
 rem Otherwise the loading of classes causes full collections, which stop the lanes.

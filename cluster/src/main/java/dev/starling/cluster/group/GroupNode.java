@@ -26,6 +26,7 @@ import dev.starling.cluster.messages.GroupMessage.Secret;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.node.NodeSettings;
+import dev.starling.cluster.seal.CipherWarmUp;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.cluster.tls.Subject;
 import dev.starling.cluster.tls.TlsCredential;
@@ -142,6 +143,10 @@ public final class GroupNode implements AutoCloseable {
     SharedDriver driver;
     try (MemberPort port = MemberPort.reserve(settings)) {
       address = port.address();
+      if (!port.reservation().getLocalAddress().isLoopbackAddress()) {
+        // The first sealed frames are those of the group's model, for which the trainer waits.
+        CipherWarmUp.start();
+      }
       mtuBytes = settings.mtuBytes().orElse(UdpMtu.ofInterface(address.host()));
       driver =
           new SharedDriver(
