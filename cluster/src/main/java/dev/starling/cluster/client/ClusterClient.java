@@ -97,6 +97,7 @@ public final class ClusterClient implements AutoCloseable {
   private volatile boolean isSealing = true;
   private volatile boolean waits = true;
   private volatile boolean releases = true;
+  private volatile boolean isOnlyClient;
 
   /** The latest coordinator of a run that this client follows; null before the first. */
   private volatile ActorRef<CoordinatorMessage> coordinator;
@@ -310,6 +311,11 @@ public final class ClusterClient implements AutoCloseable {
     waits = false;
   }
 
+  /** Submits without an owner, so that nodes that serve only this client write no results. */
+  public void useAlone() {
+    isOnlyClient = true;
+  }
+
   /** Makes {@link #release} do nothing. */
   public void leaveResults() {
     releases = false;
@@ -317,7 +323,7 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Returns the {@link Owner} of this client's runs. */
   public String owner() {
-    return Owner.of(credential);
+    return isOnlyClient ? "" : Owner.of(credential);
   }
 
   /**

@@ -209,6 +209,7 @@ public final class LocalCluster implements AutoCloseable {
     ClusterClient client = null;
     try {
       client = ClusterClient.connect(name, first, ClientAddress.ANY, token, ConfigFactory.empty());
+      client.useAlone();
       jvms.forEach(LocalJvm::awaitReady);
       client.awaitNodes(jvms.size(), REGISTRATION_TIMEOUT, this::requireAllAlive);
       return client;

@@ -14,6 +14,7 @@ import dev.starling.ops.results.Outcome;
 import dev.starling.ops.results.SummaryJsonWriter;
 import dev.starling.ops.resume.ResumeNote;
 import dev.starling.ops.terminal.Console;
+import dev.starling.python.PythonException;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.ModelJson;
@@ -90,8 +91,14 @@ public record FetchedRun(ClusterClient cluster, RunDescription run, RunDirectory
     directory.writeSummary(summary);
     ResumeNote.markComplete(directory);
     FollowedRun.release(nodes, run, result, models, console);
-    new ModelFiles(directory, ModelJson.read(text(read(directory.modelDescription()))))
-        .writeForOthers(console.people());
+    try {
+      new ModelFiles(directory, ModelJson.read(text(read(directory.modelDescription()))))
+          .writeForOthers(console.people());
+    } catch (PythonException | IllegalArgumentException lacksCode) {
+      console.note(
+          "model.npy is not exported, because %s; to use it, name the model's code with --model"
+              .formatted(lacksCode.getMessage()));
+    }
     return summary;
   }
 
