@@ -103,8 +103,11 @@ def _pickler(cloudpickle: Any) -> Any:
                 memory = memory.as_strided((memory.numel(),), (1,)).view(torch.uint8).numpy()
                 return rebuild_tensor, (pickle.PickleBuffer(memory), value.dtype, tuple(value.shape),
                                         value.requires_grad)
-            if isinstance(value, types.CodeType) and _is_cell(value.co_filename):
-                return self.dispatch_table[types.CodeType](value.replace(co_filename="<cell>"))
+            if isinstance(value, types.CodeType):
+                code = value.replace(co_filename="<cell>") if _is_cell(value.co_filename) else value
+                make, fields = self.dispatch_table[types.CodeType](code)
+                constants = tuple(_SortedSet(each) if type(each) is frozenset else each for each in code.co_consts)
+                return make, tuple(constants if field is code.co_consts else field for field in fields)
             if (isinstance(value, types.ModuleType)
                     and value.__name__.partition(".")[0] in cloudpickle.list_registry_pickle_by_value()):
                 # As state rather than as arguments, so that modules may import each other.
@@ -118,6 +121,16 @@ def _pickler(cloudpickle: Any) -> Any:
             return reduced
 
     return Pickler
+
+
+class _SortedSet:
+    """Stands for a constant such as `{"relu", "tanh"}`, whose order differs between processes."""
+
+    def __init__(self, values: frozenset[Any]) -> None:
+        self._values = sorted(values, key=repr)
+
+    def __reduce__(self) -> Any:
+        return frozenset, (self._values,)
 
 
 def _is_dense(tensor: Any) -> bool:

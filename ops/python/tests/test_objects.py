@@ -168,6 +168,7 @@ class Tied(torch.nn.Module):
         super(Tied, self).__init__()
         self.a, self.b = (torch.nn.Linear(parts.sizes.width(), 3).requires_grad_(False) for _ in "ab")
         self.b.weight = self.a.weight
+        assert 'relu' in {'relu', 'gelu', 'tanh', 'silu', 'elu'}
 def name():
     torch.manual_seed(1)
     return starling._objects.Objects({"model": Tied()}, pathlib.Path("files")).arguments["model"]
@@ -187,6 +188,18 @@ sys.meta_path.insert(0, Absent())
 module = pickle.load(open({first.split(':')[1]!r}, "rb"))["Tied"]
 assert module.a.weight is module.b.weight and not module.a.weight.requires_grad and type(module)().a.in_features == 3
 """)
+
+
+def test_a_worker_reloads_a_changed_neighbour_that_a_function_imports():
+    Path("net.py").write_text("def make():\n    import sizes\n    return sizes.WIDTH\n")
+    assert python("-c", """
+import os, pathlib
+from starling_worker import code
+for width in (1, 20):
+    pathlib.Path("sizes.py").write_text(f"WIDTH = {width}")
+    os.utime("sizes.py", (2 ** 32, 2 ** 32))  # The clock of a file system is coarse.
+    print(code.load("net.py", "make")())
+""", PYTHONPATH=str(WORKER)).split() == ["1", "20"]
 
 
 def test_the_code_of_a_notebook_keeps_its_name_when_the_kernel_restarts():

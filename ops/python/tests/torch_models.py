@@ -59,6 +59,32 @@ def absolute(output, target):
     return (output - target).abs()
 
 
+class Pair(nn.Linear):
+    def __init__(self, features):
+        super().__init__(features, 1)
+
+    def forward(self, x):
+        return super().forward(x).squeeze(1), x
+
+
+def absolute_of_first(output, target):
+    return absolute(output[0], target)
+
+
+def squeezed(output, target):
+    return nn.functional.mse_loss(output.squeeze(1), target)
+
+
+class InPlace(nn.Module):
+    def __init__(self):
+        super().__init__()
+        self.image, self.head = nn.Conv2d(1, 2, 3), nn.Linear(8, 2)
+
+    def forward(self, x):
+        assert x.max() < 5
+        return self.head(self.image(x.add_(10).view(-1, 1, 4, 4) / 10).view(len(x), -1))
+
+
 instance = small(16, 2).double()
 
 

@@ -6,6 +6,7 @@ import gc
 import inspect
 import operator
 import os
+import random
 import struct
 import sys
 import weakref
@@ -82,6 +83,8 @@ class Session(BaseSession):
         given = dict(each.split("=") for each in settings)
         values = {each: (int if isinstance(each.default, int) else float)(float(given.get(name, each.default)))
                   for name, each in self._settings.items()}
+        if not self._instances:
+            _seed_generators(f"{seed} {learner}")
         ends = list(map(int, layers.split()))
         self._parameters = int(parameters)
         context = AlgorithmContext(int(learner), int(learners), int(seed) % 2 ** 64, self._parameters,
@@ -204,6 +207,14 @@ class Session(BaseSession):
         self._ask(struct.pack(">bbbd", _STEP, *indices, learning_rate))
         if indices[_MODEL] == _SPARE_MODEL:
             model[:] = self._vector(_SPARE_MODEL)
+
+
+def _seed_generators(seed: str) -> None:
+    """Lets a simulation repeat if the algorithm draws from the global generators."""
+    random.seed(seed)
+    numpy.random.seed(random.getrandbits(32))
+    if "torch" in sys.modules:
+        sys.modules["torch"].manual_seed(random.getrandbits(32))
 
 
 def _any_alive(views: list[weakref.ref[numpy.ndarray]]) -> bool:

@@ -6,6 +6,7 @@ import os
 import pickle
 import re
 import sys
+import time
 import types
 from typing import Any, Mapping
 
@@ -21,6 +22,7 @@ class _File:
         self._search_path = list(sys.path)
         self._former_modules = set(sys.modules)
         self._stamps: dict[str, Any] = {}
+        self._start_ns = time.time_ns()
 
     def run(self) -> None:
         stamp = _stamp(self.path)
@@ -33,7 +35,10 @@ class _File:
         self._stamps = {file: _stamp(file) for file in self._modules().values()} | {self.path: stamp}
 
     def is_current(self) -> bool:
-        return bool(self._stamps) and all(_stamp(file) == stamp for file, stamp in self._stamps.items())
+        # A function may have imported further neighbours since.
+        later = [_stamp(file) for file in self._modules().values() if file not in self._stamps]
+        return (bool(self._stamps) and all(_stamp(file) == stamp for file, stamp in self._stamps.items())
+                and all(stamp is None or stamp[0] < self._start_ns for stamp in later))
 
     def forget(self) -> None:
         """Makes room for another file, or another version, whose modules may have the same names."""

@@ -9,6 +9,7 @@ import math
 import random
 import struct
 import sys
+import warnings
 from typing import Any, Callable, Mapping
 
 from . import BaseSession, Channel, Refusal, code, texts
@@ -32,6 +33,8 @@ torch.set_num_threads(1)
 for _parameter, _bytes in ((-1, 1 << 30), (-3, 32 << 20)):  # M_TRIM_THRESHOLD, M_MMAP_THRESHOLD
     ctypes.CDLL(None).mallopt(_parameter, _bytes)
 gc.freeze()
+# PyTorch's losses only warn before they compare all pairs of samples.
+warnings.filterwarnings("error", "Using a target size")
 
 
 class Session(BaseSession):
@@ -135,7 +138,7 @@ class Session(BaseSession):
                 (loss,), (self._one,), False, False, (), allow_unreachable=True, accumulate_grad=True)
             return loss.item()
 
-        loss = self._in_any_layout(compute)
+        loss = self._in_any_layout(compute, rows)
         self._tensors.push()
         return _LOSS.pack(loss)
 
@@ -149,7 +152,7 @@ class Session(BaseSession):
             return self._scores(self._forward(rows), rows).float()
 
         with torch.no_grad():
-            scores = self._in_any_layout(compute)
+            scores = self._in_any_layout(compute, rows)
             if self._classes and scores.shape[1] == 1:
                 scores = torch.cat([torch.zeros_like(scores), scores], 1)
             self._predictions[:rows].copy_(scores.softmax(1) if self._classes else scores[:, :1])
@@ -181,15 +184,17 @@ class Session(BaseSession):
             for each in self._evaluating:
                 each.training = False
 
-    def _in_any_layout(self, compute: Callable[[], Any]) -> Any:
+    def _in_any_layout(self, compute: Callable[[], Any], rows: int) -> Any:
         """Gives up channels-last images if the module cannot take them, as when it calls `view` to flatten them."""
         if self._hooks:
-            buffers = self._tensors.buffers.clone()
+            # The failed attempt may have changed both in place.
+            buffers, inputs = self._tensors.buffers.clone(), self._rows[:rows].clone()
             try:
                 return compute()
             except RuntimeError:
                 self._remove_hooks()
                 self._tensors.buffers.copy_(buffers)
+                self._rows[:rows] = inputs
         return compute()
 
     def _remove_hooks(self) -> None:
@@ -206,10 +211,7 @@ class Session(BaseSession):
 
     def _scores(self, output: Any, rows: int) -> torch.Tensor:
         """Returns the logits, or the predicted numbers, with a row per sample."""
-        if isinstance(output, Mapping) and output:
-            output = output.get("logits", next(iter(output.values())))
-        elif isinstance(output, (tuple, list)) and output:
-            output = output[0]
+        output = _main_part(output)
         if isinstance(output, torch.Tensor):
             # squeeze() drops the dimension of a batch of one sample too.
             scores = output if output.ndim == 2 else output.reshape(rows, -1) if output.numel() % rows == 0 else None
@@ -232,7 +234,7 @@ class Session(BaseSession):
             targets = targets.long()
         elif scores.shape[1] == 1:
             # Shapes that differ would broadcast to all pairs of samples.
-            scores = output if isinstance(output, torch.Tensor) else scores
+            scores = _main_part(output)
             targets = targets.view(scores.shape)
         functional, reduction = torch.nn.functional, "none" if is_weighted else "mean"
         if self._own_loss is not None:
@@ -249,6 +251,12 @@ class Session(BaseSession):
         if is_weighted:
             loss = loss.reshape(rows) * self._on_device(self._weights[:rows])
         return loss.mean() if loss.ndim else loss
+
+
+def _main_part(output: Any) -> Any:
+    if isinstance(output, Mapping) and output:
+        return output.get("logits", next(iter(output.values())))
+    return output[0] if isinstance(output, (tuple, list)) and output else output
 
 
 def _accepted(function: Callable[..., Any], **arguments: Any) -> dict[str, Any]:

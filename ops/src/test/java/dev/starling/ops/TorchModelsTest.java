@@ -126,11 +126,25 @@ class TorchModelsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"small", "small?loss=absolute"})
+  @ValueSource(strings = {"small", "small?loss=absolute", "Pair?loss=absolute_of_first"})
   void shouldFitARegression(String name) throws IOException {
     ok(training("simulate", name, "run", "--updates 200 --lr 0.1 --learners 2 --task regression"));
 
     assertThat(evaluate("run", name).at("/r2").asDouble()).isGreaterThan(0.8);
+  }
+
+  @Test
+  void shouldRefuseALossThatComparesAllPairsOfSamples() {
+    Capture run = starling(training("simulate", "small?loss=squeezed", "run", "--task regression"));
+
+    assertThat(run.exit()).isEqualTo(ExitCode.FAILED);
+    assertThat(run.err()).contains("Using a target size");
+  }
+
+  /** The module itself asserts that. */
+  @Test
+  void shouldRestoreAChangedInputBeforeItTriesAnotherLayout() {
+    ok(training("simulate", "InPlace", "run", "--updates 5 --learners 2"));
   }
 
   @Test
@@ -172,6 +186,9 @@ class TorchModelsTest {
         .contains("0.weight[9,16]", "the saved model has 0.weight[8,16]");
     Files.delete(run.resolve("model.json"));
     assertThat(starling("evaluate " + run).err()).contains("names Python code");
+    Files.delete(run.resolve("versions.txt"));
+    assertThat(starling("simulate --dry-run --config " + run.resolve("config.conf")).err())
+        .contains("names Python code");
   }
 
   @ParameterizedTest

@@ -82,6 +82,12 @@ class PythonAlgorithmTest {
   }
 
   @Test
+  void shouldRepeatARuleThatDrawsFromTheGlobalGenerators() {
+    assertThat(Configured.run(RUN, rule("Draws")).parameterHash())
+        .isEqualTo(Configured.run(RUN, rule("Draws")).parameterHash());
+  }
+
+  @Test
   void shouldBeDecentralizedSgdWithoutAnyMethod() {
     assertThat(Configured.run(RUN, rule("Plain")).parameterHash())
         .isEqualTo(Configured.run(RUN, "algorithm.name=dsgd").parameterHash());

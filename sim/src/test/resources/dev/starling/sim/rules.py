@@ -1,6 +1,7 @@
 """The algorithms of PythonAlgorithmTest. The first three have twins in Java, with the same float32 operations."""
 # mypy: allow-untyped-defs
 import os
+import random
 
 import numpy
 import starling
@@ -84,6 +85,11 @@ class Diverges(Gossiping):
 class Counts(Pushing):
     def after_update(self, model, update):
         assert update == self.steps
+
+
+class Draws(starling.GossipAlgorithm):
+    def on_message(self, model, message, sender, age):
+        model += random.random() * numpy.random.rand() * (message - model)
 
 
 class Raises(starling.GossipAlgorithm):

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import org.agrona.BufferUtil;
+import org.agrona.CloseHelper;
 
 /**
  * A session in a Python process: an instance of the class {@code Session} of a module of {@code
@@ -219,7 +220,7 @@ public final class PythonWorker implements AutoCloseable {
 
   private void endIfIdle() {
     if (IDLE.remove(this)) {
-      process.destroy();
+      CloseHelper.quietClose(requests); // Unlike a signal, this ends its children too.
     }
   }
 }

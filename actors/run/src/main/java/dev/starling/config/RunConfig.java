@@ -14,7 +14,6 @@ import dev.starling.python.PythonCode;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.ModelFinder;
-import dev.starling.stored.RunMigration;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,18 +73,16 @@ public final class RunConfig {
    * Reads and validates a configuration.
    *
    * @param file HOCON or JSON with the keys that differ from the defaults; the {@code config.conf}
-   *     of a stored run is migrated
+   *     of a stored run is migrated. That name alone makes its Python code need the user's trust
    * @param overrides such as {@code run.model=mlp:64}; the last one for a key wins
    * @throws RunConfigException with a one-line message if the configuration is invalid
    */
   public static RunConfig load(Optional<Path> file, List<String> overrides) {
     List<Config> layers = SettingLayers.read(file, overrides);
-    file.filter(RunMigration::isConfigOfRun)
-        .ifPresent(
-            stored -> {
-              SettingLayers.requireTrust(stored, layers);
-              SettingLayers.requireTrust(stored, layers, Keys.SOURCE.name(), "dataset:");
-            });
+    if (file.isPresent() && file.get().endsWith("config.conf")) {
+      SettingLayers.requireTrust(file.get(), layers);
+      SettingLayers.requireTrust(file.get(), layers, Keys.SOURCE.name(), "dataset:");
+    }
     RunConfig config = of(layers, Optional.empty());
     if (SourceSpec.parse(config.text(Keys.SOURCE.name())).has(ReadingVersion.OPTION)) {
       throw config.settings.refused(

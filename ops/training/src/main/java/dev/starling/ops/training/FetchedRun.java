@@ -17,7 +17,7 @@ import dev.starling.ops.terminal.Console;
 import dev.starling.python.PythonException;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
-import dev.starling.saved.ModelJson;
+import dev.starling.saved.SavedModel;
 import dev.starling.summary.RunSummary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -92,7 +92,7 @@ public record FetchedRun(ClusterClient cluster, RunDescription run, RunDirectory
     ResumeNote.markComplete(directory);
     FollowedRun.release(nodes, run, result, models, console);
     try {
-      new ModelFiles(directory, ModelJson.read(text(read(directory.modelDescription()))))
+      new ModelFiles(directory, SavedModel.open(directory.model()).description())
           .writeForOthers(console.people());
     } catch (PythonException | IllegalArgumentException lacksCode) {
       console.note(
