@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class TransportShutdownWatchdog extends AbstractActorWithTimers {
   private static final Logger LOG = LoggerFactory.getLogger(TransportShutdownWatchdog.class);
   private static final String FLUSH_TIMEOUT = "akka.remote.artery.advanced.shutdown-flush-timeout";
-  private static final Duration GRACE_AFTER_FLUSH = Duration.ofSeconds(1);
+  private static final Duration GRACE_AFTER_FLUSH = Duration.ofMillis(200);
 
   private enum Timer {
     GRACE_ELAPSED

@@ -208,7 +208,13 @@ public final class LocalCluster implements AutoCloseable {
   public ClusterClient connect() {
     ClusterClient client = null;
     try {
-      client = ClusterClient.connect(name, first, ClientAddress.ANY, token, ConfigFactory.empty());
+      client =
+          ClusterClient.connect(
+              name,
+              first,
+              ClientAddress.ANY,
+              token,
+              ConfigFactory.parseString(LocalParent.SHORT_FLUSH));
       client.useAlone();
       jvms.forEach(LocalJvm::awaitReady);
       client.awaitNodes(jvms.size(), REGISTRATION_TIMEOUT, this::requireAllAlive);

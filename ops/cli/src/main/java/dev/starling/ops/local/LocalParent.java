@@ -18,6 +18,9 @@ public final class LocalParent {
   /** The run is over and all JVMs end together, so none needs to hand anything over. */
   static final String END = "end";
 
+  /** A JVM that ends at the same moment never confirms the flush. */
+  static final String SHORT_FLUSH = "akka.remote.artery.advanced.shutdown-flush-timeout = 100ms";
+
   /**
    * By default, Akka announces a member and its actors at intervals of 1 or 2 s, and a run would
    * wait for several such intervals in turn. Failure detection keeps its settings.
@@ -35,9 +38,8 @@ public final class LocalParent {
         # The parent limits the time of the start.
         shutdown-after-unsuccessful-join-seed-nodes = off
       }
-      # A JVM that ends at the same moment never confirms the flush.
-      akka.remote.artery.advanced.shutdown-flush-timeout = 100ms
-      """;
+      """
+          + SHORT_FLUSH;
 
   /** How a JVM enters the cluster. */
   public enum Entry {
