@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import ctypes
 import faulthandler
+import gc
 import importlib
 import mmap
 import os
@@ -123,6 +124,8 @@ def main() -> None:
         if method == "_close":
             # An exception ends the process, which is then unfit for another session.
             session = getattr(session, method)()
+            # A session has cycles, which would keep its shared memory.
+            gc.collect()
             continue
         try:
             if method == "_open":

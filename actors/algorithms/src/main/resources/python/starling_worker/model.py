@@ -211,6 +211,8 @@ class Session(BaseSession):
 
     def _scores(self, output: Any, rows: int) -> torch.Tensor:
         """Returns the logits, or the predicted numbers, with a row per sample."""
+        if isinstance(output, torch.Tensor) and output.shape == (rows, self._classes or 1):
+            return output
         output = _main_part(output)
         if isinstance(output, torch.Tensor):
             # squeeze() drops the dimension of a batch of one sample too.

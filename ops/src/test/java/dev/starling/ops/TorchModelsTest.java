@@ -93,9 +93,9 @@ class TorchModelsTest {
 
   /** The module itself asserts that its frozen parameters and its constants never change. */
   @ParameterizedTest
-  @ValueSource(strings = {"gossip", "primal-gossip", "dsgd", "gradient-tracking", "exchange"})
+  @ValueSource(strings = {"gossip", "primal-gossip", "dsgd", "gradient-tracking", "push-sum"})
   void shouldTrainUnderEachKindOfAlgorithm(String algorithm) throws IOException {
-    String options = "--learners 3 --updates 30 --lr 0.1 --set steps.weight-decay=0.01";
+    String options = "--learners 4 --updates 30 --lr 0.1 --set steps.weight-decay=0.01";
     ok(training("simulate", "Everything", "run", options + " --algorithm " + algorithm));
 
     assertThat(evaluate("run", "Everything").at("/accuracy").asDouble()).isGreaterThan(0.9);

@@ -142,6 +142,10 @@ public final class PartitionTask implements LocalTask {
   @Override
   public void initialise(ParameterVector theta, RandomStream random) {
     start.ifPresentOrElse(theta::copyFrom, () -> model.initialise(theta, random));
+    if (model instanceof TorchModel) {
+      // A push may precede the first batch, and would round frozen parameters and masks for good.
+      own.take(theta);
+    }
   }
 
   @Override
