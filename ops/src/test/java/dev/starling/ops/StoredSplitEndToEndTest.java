@@ -101,11 +101,11 @@ class StoredSplitEndToEndTest {
   }
 
   @Test
-  void shouldContinueAModelOnItsOwnSplitOnlyWithTheSameDataAndSeed() throws IOException {
+  void shouldContinueAModelOnItsOwnSplitOnlyWithTheSameData() throws IOException {
     simulateUnderOtherRules();
 
     assertThat(setsOfContinued("same", "--seed", "1")).isEqualTo(setsOf(run));
-    assertThat(setsOfContinued("seed", "--seed", "2")).isNotEqualTo(setsOf(run));
+    assertThat(setsOfContinued("seed", "--seed", "2")).isEqualTo(setsOf(run));
     writeTable(2);
     assertThat(setsOfContinued("data", "--seed", "1")).isNotEqualTo(setsOf(run));
   }
@@ -217,8 +217,8 @@ class StoredSplitEndToEndTest {
   }
 
   private void forgetHoldOutOption() throws IOException {
-    edit("config.conf", "holdout-by = \"?person\"?", "holdout-by = \"\"");
-    edit("split.json", "\"holdout-by\" : \"person\"", "");
+    edit("config.conf", "holdout-by = \"?person\"?", "holdout-by = none");
+    edit("split.json", "\"holdout-by\" : \"person\"", "\"holdout-by\" : \"none\"");
   }
 
   private void edit(String file, String pattern, String replacement) throws IOException {
@@ -228,7 +228,7 @@ class StoredSplitEndToEndTest {
   }
 
   private byte[] setsOfContinued(String name, String... options) throws IOException {
-    String[] simulate = {"simulate", "--data=" + table, "--from=" + run};
+    String[] simulate = {"simulate", "--data=" + table, "--from=" + run, "--holdout-by=none"};
     succeed(with(with(simulate, shortRun(name)), options));
     return setsOf(folder.resolve(name));
   }

@@ -7,9 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.random.RandomStream;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.rundir.StoredSplit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,30 +60,42 @@ class TrustedScoresTest {
   }
 
   @Test
-  void shouldNameTestRowsThatAnyEarlierModelWasTrainedOn() throws IOException {
+  void shouldHoldOutNoRowThatAnyEarlierModelWasTrainedOn() throws IOException {
     JsonNode other = continued("other.csv", "first", "second");
     assertThat(other.at("/start/trainedTestShare").asDouble(-1)).isZero();
     assertThat(notes(other)).doesNotContain("start model was trained");
     JsonNode grown = continued("grown.csv", "second", "third");
-    assertThat(grown.at("/start/trainedTestShare").asDouble()).isCloseTo(0.7 * 0.75, within(0.1));
-    assertThat(notes(grown)).contains("of the test rows", "other test rows", "validation rows");
+    assertThat(grown.at("/start/trainedTestShare").asDouble(-1)).isZero();
+    assertThat(notes(grown)).doesNotContain("start model was trained");
   }
 
   @Test
-  void shouldScoreBothModelsOnTheTestRowsThatTheStartModelHasNotSeen() throws IOException {
-    JsonNode grown =
+  void shouldKeepTheSetsOfTheEarlierRowsOfAGrownTable() throws IOException {
+    continued("grown.csv", "first", "longer");
+
+    assertThat(sets("longer")).startsWith(sets("first")).hasSize(2000);
+    assertThat(Arrays.copyOfRange(sets("longer"), 1500, 2000)).containsOnly(0, 1, 2);
+  }
+
+  @Test
+  void shouldNameTrainedRowsInATestFile() throws IOException {
+    JsonNode run =
         simulate(
-            "grown.csv",
-            "trained",
+            "other.csv",
+            "given",
             "--from",
             path("first"),
+            "--test",
+            path("first.csv"),
             "--updates",
-            "5",
-            "--set",
-            "run.keep-best=off");
+            "5");
 
-    assertThat(notes(grown))
-        .containsPattern("other test rows, the saved model has rmse .*, and the start model rmse ");
+    assertThat(run.at("/start/trainedTestShare").asDouble()).isCloseTo(0.7, within(0.01));
+    assertThat(notes(run)).contains("of the test rows");
+  }
+
+  private static byte[] sets(String run) {
+    return StoredSplit.read(RunDirectory.at(folder.resolve(run))).orElseThrow().plan().setOfRow();
   }
 
   @Test

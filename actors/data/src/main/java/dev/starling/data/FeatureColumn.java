@@ -16,6 +16,7 @@ import java.util.Objects;
  * @param isPooled whether one more feature, the last, stands for all values that are not among the
  *     categories; otherwise such a value is encoded as all zeros
  * @param time null unless the column holds dates or timestamps
+ * @param ignoresCase whether a text is a category in any letter case
  */
 public record FeatureColumn(
     String name,
@@ -23,7 +24,8 @@ public record FeatureColumn(
     double imputedValue,
     List<Scale> scales,
     boolean isPooled,
-    TimeFeatures time) {
+    TimeFeatures time,
+    boolean ignoresCase) {
   /** The category of missing values. */
   public static final String MISSING = "";
 
@@ -42,6 +44,17 @@ public record FeatureColumn(
     }
   }
 
+  /** Creates a column whose categories must match exactly. */
+  public FeatureColumn(
+      String name,
+      List<String> categories,
+      double imputedValue,
+      List<Scale> scales,
+      boolean isPooled,
+      TimeFeatures time) {
+    this(name, categories, imputedValue, scales, isPooled, time, false);
+  }
+
   /** Creates a numeric column, or a categorical one without pooling. */
   public FeatureColumn(
       String name, List<String> categories, double imputedValue, List<Scale> scales) {
@@ -54,11 +67,12 @@ public record FeatureColumn(
   }
 
   public FeatureColumn withScales(List<Scale> newScales) {
-    return new FeatureColumn(name, categories, imputedValue, newScales, isPooled, time);
+    return new FeatureColumn(
+        name, categories, imputedValue, newScales, isPooled, time, ignoresCase);
   }
 
   public FeatureColumn withImputedValue(double value) {
-    return new FeatureColumn(name, categories, value, scales, isPooled, time);
+    return new FeatureColumn(name, categories, value, scales, isPooled, time, ignoresCase);
   }
 
   /** Returns the number of features that encode this column. */

@@ -59,7 +59,7 @@ public final class ModelJson {
   }
 
   /** Returns the description of a model that has a schema, and no name or layers. */
-  static String writeSchema(DataSchema schema) {
+  public static String writeSchema(DataSchema schema) {
     return write(new ModelDescription("", "", 0, List.of(), List.of(), "", schema, List.of()));
   }
 

@@ -7,6 +7,7 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
 import dev.starling.data.Target;
 import dev.starling.data.drift.ColumnProfile;
+import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.source.DataSources;
 import java.io.IOException;
@@ -104,7 +105,10 @@ class ModelJsonTest {
         DataSources.open(Files.write(folder.resolve("t.csv"), rows).toString(), 38).schema();
 
     assertThat(SchemaJson.read(ModelJson.write(ModelDescription.of("1", "softmax", fitted))).data())
+        .usingRecursiveComparison()
+        .ignoringFields("columns.ignoresCase")
         .isEqualTo(fitted);
+    assertThat(SchemaJson.write(AgreedSchema.of(fitted))).doesNotContain("ignoresCase");
   }
 
   @Test

@@ -11,7 +11,6 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.data.NearestName;
-import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.python.PythonCode;
 import dev.starling.python.StoredCode;
@@ -148,10 +147,10 @@ final class SettingLayers {
   /** Lets a user state today's rules, which changes nothing, and refuses any others. */
   private static Config withoutStoredKeys(Config layer) {
     Config rest = layer;
-    for (Map.Entry<String, String> today : RunMigration.keysOfStoredRuns().entrySet()) {
+    for (Map.Entry<String, List<String>> today : RunMigration.keysOfStoredRuns().entrySet()) {
       String key = today.getKey();
       Optional<String> value = textIn(layer, key).filter(text -> !text.isEmpty());
-      if (value.isPresent() && !List.of(Key.AUTO, today.getValue()).contains(value.get())) {
+      if (value.isPresent() && !today.getValue().contains(value.get())) {
         throw new Settings(layer)
             .refused(key, "only a stored run keeps the rules of an earlier release; remove it");
       }

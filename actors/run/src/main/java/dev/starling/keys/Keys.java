@@ -257,10 +257,10 @@ public final class Keys {
   public static final Key<String> HOLDOUT_BY =
       text("data.holdout-by", "")
           .help(
-              "Column of a table, such as a person, whose rows stay together in the training, validation or test set. For a column of dates, or with time:COLUMN, the latest rows are held out.",
+              "Column of a table, such as a person, whose rows stay together in the training, validation or test set. For a column of dates, or with time:COLUMN, the latest rows are held out. By default an identifier or a date is detected; none splits at random.",
               "group:COLUMN treats dates as groups. A column of groups is not a feature, and the shares of"
-                  + " the sets count groups, as in scikit-learn's GroupShuffleSplit. Empty: rows are held out at"
-                  + " random, stratified by class and client.");
+                  + " the sets count groups, as in scikit-learn's GroupShuffleSplit. Without such a column,"
+                  + " rows are held out at random, stratified by class and client.");
 
   public static final Key<String> CLASS_WEIGHTS =
       choice("data.class-weights", "none", "none", "balanced")

@@ -185,7 +185,17 @@ public final class StoredSplit {
 
   /** Returns whether a run has the seed and the options with which this split was drawn. */
   public boolean isAskedFor(RunDescription run) {
-    return Draw.of(run).equals(document.drawn()) && run.data().isSharded() == shards().isPresent();
+    return hasOptionsOf(run) && run.dataSeed() == document.drawn().seed();
+  }
+
+  /** Like {@link #isAskedFor}, with any seed. */
+  public boolean hasOptionsOf(RunDescription run) {
+    Draw asked = Draw.of(run);
+    Draw drawn = document.drawn();
+    return drawn != null
+        && asked.local() == drawn.local()
+        && asked.options().equals(drawn.options())
+        && run.data().isSharded() == shards().isPresent();
   }
 
   private interface FileParser<T> {

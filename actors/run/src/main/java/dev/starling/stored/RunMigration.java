@@ -30,6 +30,7 @@ public final class RunMigration {
   private static final String BEHAVIOUR = "run.behaviour";
 
   private static final int BEHAVIOUR_OF_0_7 = 8;
+  private static final String READING_OF_0_7 = "7";
 
   /** What a run did before each of these keys existed. */
   private static final Map<Key<?>, String> ABSENT =
@@ -124,15 +125,17 @@ public final class RunMigration {
             .withoutPath(Keys.SPLIT_BINS.name()));
   }
 
-  /** Returns the keys that only a stored run may set, each with the value of today's rules. */
-  public static Map<String, String> keysOfStoredRuns() {
+  /**
+   * Returns the keys that only a stored run may set, each with the values that mean today's rules.
+   */
+  public static Map<String, List<String>> keysOfStoredRuns() {
     return Map.of(
         BEHAVIOUR,
-        Integer.toString(BEHAVIOUR_OF_0_7),
+        List.of(Key.AUTO, Integer.toString(BEHAVIOUR_OF_0_7)),
         Keys.READING.name(),
-        Keys.READING.defaultText(),
+        List.of(Key.AUTO, READING_OF_0_7, Keys.READING.defaultText()),
         Keys.SPLIT_BINS.name(),
-        Keys.SPLIT_BINS.defaultText());
+        List.of(Key.AUTO, Keys.SPLIT_BINS.defaultText()));
   }
 
   /**

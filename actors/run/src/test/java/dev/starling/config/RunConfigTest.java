@@ -256,7 +256,7 @@ class RunConfigTest {
               holdout-by = ""
               class-weights = "none"
               sample-weights = ""
-              reading = 7
+              reading = 8
               split-bins = true
               seed = auto
               split = "dirichlet:0.1"

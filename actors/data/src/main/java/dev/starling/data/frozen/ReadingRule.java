@@ -62,7 +62,11 @@ public enum ReadingRule {
   /** Parquet's TIME may hold durations, as fastparquet's does. */
   DURATIONS_AS_TIME(7),
   /** DuckLake's files are refused beside one of its delete files. */
-  DUCKLAKE_DELETES(7);
+  DUCKLAKE_DELETES(7),
+  /** Rows that belong together are held out together without an option. */
+  RELATED_ROWS(8),
+  /** A category is the same in any letter case. */
+  ANY_CASE(8);
 
   final int since;
 

@@ -11,11 +11,12 @@ import java.util.stream.DoubleStream;
 
 /**
  * The value of {@code --holdout-by}: {@code COLUMN}, {@code time:COLUMN} or {@code group:COLUMN}.
- * Without a prefix, a column of dates or timestamps is a time, and any other column a group.
+ * Without a prefix, a column of dates or timestamps is a time, and any other column a group. {@code
+ * none} asks for a random split; like the empty text, it gives no name.
  */
 public record HoldOutColumn(String name, Kind kind) {
 
-  enum Kind {
+  public enum Kind {
     AUTO,
     TIME,
     GROUP
@@ -28,7 +29,7 @@ public record HoldOutColumn(String name, Kind kind) {
         return new HoldOutColumn(text.substring(prefix.length()), kind);
       }
     }
-    return new HoldOutColumn(text, Kind.AUTO);
+    return new HoldOutColumn(text.equals("none") ? "" : text, Kind.AUTO);
   }
 
   /**
@@ -104,10 +105,10 @@ public record HoldOutColumn(String name, Kind kind) {
   }
 
   /** Returns the note that tells the user how the rows were split. */
-  public String note(boolean isTime) {
+  public String note(boolean isTime, boolean isExcluded) {
     return isTime
         ? "the latest rows by column '%s' are held out".formatted(name)
-        : "rows with the same value in column '%s' are held out together; the column is not a feature"
-            .formatted(name);
+        : "rows with the same value in column '%s' are held out together%s"
+            .formatted(name, isExcluded ? "; the column is not a feature" : "");
   }
 }

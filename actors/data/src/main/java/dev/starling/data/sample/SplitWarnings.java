@@ -11,7 +11,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
@@ -21,7 +20,7 @@ import org.apache.commons.math3.stat.regression.SimpleRegression;
 
 /**
  * Finds reasons why the scores on a split may mislead: a class that a set lacks, near duplicates, a
- * column that identifies rows or persons, and a column that leaks the target. Stateless.
+ * column that identifies rows, and a column that leaks the target. Stateless.
  */
 public final class SplitWarnings {
 
@@ -37,11 +36,15 @@ public final class SplitWarnings {
   /** A column leaks if it leaves at most this share of the errors of a constant prediction. */
   private static final double LEAK_ERROR_SHARE = 0.01;
 
-  private static final Pattern IDENTIFIER =
+  /** Matches the name of a column of persons. */
+  public static final Pattern PERSON =
       Pattern.compile(
-          "(?i:(.*[ _.-])?(id|uuid|guid)|id[ _.-].*"
-              + "|(person|patient|subject|user|customer|participant)[ _.-]?(id|no|nr|number)?)"
-              + "|.*[a-z](Id|ID)");
+          "(?i)(person|patient|subject|user|customer|participant)[ _.-]?(id|no|nr|nbr|number)?");
+
+  /** Matches the name of an identifier. */
+  public static final Pattern IDENTIFIER =
+      Pattern.compile(
+          "(?i:(.*[ _.-])?(id|uuid|guid)|id[ _.-].*" + "|" + PERSON + ")|.*[a-z](Id|ID)");
 
   private SplitWarnings() {}
 
@@ -111,24 +114,14 @@ public final class SplitWarnings {
         warnings.add(
             "warning: column '%s' alone predicts the target almost perfectly; if it is derived from the target, exclude it with --without"
                 .formatted(column.name()));
-      } else if (IDENTIFIER.matcher(column.name()).matches()) {
-        identifier(column.name(), values).ifPresent(warnings::add);
+      } else if (IDENTIFIER.matcher(column.name()).matches()
+          && Arrays.stream(values).distinct().count() == values.length) {
+        warnings.add(
+            "warning: column '%s' seems to identify rows; exclude it with --without"
+                .formatted(column.name()));
       }
     }
     return warnings.subList(0, Math.min(MAX_LISTED, warnings.size()));
-  }
-
-  private static Optional<String> identifier(String name, double[] values) {
-    long distinct = Arrays.stream(values).distinct().count();
-    if (distinct < MIN_GROUPS) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        distinct == values.length
-            ? "warning: column '%s' seems to identify rows; exclude it with --without"
-                .formatted(name)
-            : "warning: column '%s' seems to identify persons or groups, whose rows are in both the training and the test set; keep them apart with --holdout-by"
-                .formatted(name));
   }
 
   private static boolean leaks(double[] values, double[] targets, boolean isCategory, int classes) {

@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -21,6 +22,9 @@ public record StratifiedHoldOut(String name, long seed, boolean validates, boole
   public static final byte TRAIN = 0;
   public static final byte VALIDATION = 1;
   public static final byte TEST = 2;
+
+  /** Marks a sample of an incomplete split, whose set is still to be drawn. */
+  public static final byte OPEN = 3;
 
   /** Returns a random split without strata, as versions 1 and 2 of the reading have. */
   public byte[] random(int size) {
@@ -159,6 +163,29 @@ public record StratifiedHoldOut(String name, long seed, boolean validates, boole
       parts[row] = rank >= firstTest ? TEST : rank >= firstValidation ? VALIDATION : TRAIN;
     }
     return parts;
+  }
+
+  /**
+   * Returns a split in which samples keep the sets that they already have. A group takes the first
+   * set, in the order training, validation, test, that any of its samples has.
+   *
+   * @param given a set or {@link #OPEN} for each sample
+   * @return empty if a set would have no samples left
+   */
+  public static Optional<byte[]> keeping(byte[] given, byte[] drawn, int[] groups) {
+    byte[] ofGroup = new byte[groups.length];
+    Arrays.fill(ofGroup, OPEN);
+    for (int row = 0; row < groups.length; row++) {
+      ofGroup[groups[row]] = (byte) Math.min(ofGroup[groups[row]], given[row]);
+    }
+    byte[] parts = new byte[groups.length];
+    BitSet lost = new BitSet();
+    for (int row = 0; row < parts.length; row++) {
+      parts[row] = ofGroup[groups[row]] == OPEN ? drawn[row] : ofGroup[groups[row]];
+      lost.set(drawn[row]);
+    }
+    IntStream.range(0, parts.length).forEach(row -> lost.clear(parts[row]));
+    return Optional.of(parts).filter(any -> lost.isEmpty());
   }
 
   private void requireValues(int count, String column) {

@@ -25,6 +25,7 @@ public final class SchemaEntries {
       String name,
       List<String> words,
       Boolean pooled,
+      Boolean ignoresCase,
       TimeEntry time,
       Double filling,
       List<ScaleEntry> scales) {
@@ -33,6 +34,7 @@ public final class SchemaEntries {
           column.name(),
           column.isCategorical() ? column.categories() : null,
           column.isPooled() ? Boolean.TRUE : null,
+          column.ignoresCase() ? Boolean.TRUE : null,
           column.isTime() ? TimeEntry.of(column.time()) : null,
           column.isCategorical() ? null : column.imputedValue(),
           column.scales().stream().map(ScaleEntry::of).toList());
@@ -45,7 +47,8 @@ public final class SchemaEntries {
           words == null ? present("filling", filling) : 0,
           whole("scales", scales).stream().map(ScaleEntry::scale).toList(),
           pooled != null && pooled,
-          time == null ? null : time.features());
+          time == null ? null : time.features(),
+          ignoresCase != null && ignoresCase);
     }
   }
 

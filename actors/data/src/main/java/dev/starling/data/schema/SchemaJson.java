@@ -91,6 +91,7 @@ public final class SchemaJson {
 
   private static ObjectNode entry(FeatureColumn column, Range range) {
     ObjectNode entry = MAPPER.valueToTree(ColumnEntry.of(column));
+    entry.remove("ignoresCase"); // A schema file matches exactly; sites of 0.7 refuse the key.
     if (column.isCategorical() || range != null) {
       if (column.scales().equals(defaultScales(column.features(), range))) {
         entry.remove("scales");
@@ -269,7 +270,8 @@ public final class SchemaJson {
       if (!Double.isFinite(filling)) {
         throw new IllegalArgumentException("'filling' must be finite");
       }
-      return new ColumnEntry(name, given.words(), given.pooled(), given.time(), filling, scales)
+      return new ColumnEntry(
+              name, given.words(), given.pooled(), null, given.time(), filling, scales)
           .column();
     }
 

@@ -115,7 +115,10 @@ final class FileSamples {
             source,
             schema,
             files -> {
-              SampleFile file = files.samples(notes);
+              SampleFile all = files.samples(notes);
+              boolean fitsCase =
+                  schema == null && ReadingVersion.of(spec).has(ReadingRule.ANY_CASE);
+              SampleFile file = fitsCase ? all.withCategoriesOf(row -> true, notes) : all;
               byte[] parts =
                   FileSplit.fits(stored, file)
                       ? stored
@@ -143,6 +146,11 @@ final class FileSamples {
       }
     }
     return SchemaJson.read(file.path()).data();
+  }
+
+  /** See {@link TableFile#keepRelatingColumns}. */
+  void keepRelatingColumns() {
+    table.keepRelatingColumns();
   }
 
   SampleFile samples() {

@@ -17,6 +17,7 @@ import dev.starling.data.sample.SampleWeights;
 import dev.starling.data.sample.SplitWarnings;
 import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.table.JoinedTable;
+import dev.starling.data.table.RelatedRows;
 import dev.starling.data.table.format.Note;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,7 +57,11 @@ final class FileSplit {
   private final List<String> heldOutWarnings = new ArrayList<>();
   private SampleFile file;
   private boolean hasTestRows;
-  private boolean hasCopies;
+
+  /** The group of each drawn row; null unless rows are held out together. */
+  private int[] groups;
+
+  private boolean isByTime;
   private List<String> testClients = List.of();
 
   private FileSplit(SourceSpec source, FileSamples files, long seed, DataSchema known) {
@@ -71,7 +76,8 @@ final class FileSplit {
    * Reads and splits {@code source}.
    *
    * @param known the preprocessing to apply; null to fit one on the training set
-   * @param stored the set of each sample; drawn instead if there is another number of samples
+   * @param stored the set of each sample; drawn instead if there is another number of samples. If
+   *     some are {@link StratifiedHoldOut#OPEN}, those are drawn.
    */
   static DataSplit read(DataSource source, long seed, DataSchema known, byte[] stored) {
     return FileSamples.read(
@@ -85,6 +91,9 @@ final class FileSplit {
 
   private DataSplit read(byte[] stored) {
     HoldOutColumn heldBy = HoldOutColumn.parse(source.option(HOLDOUT_BY));
+    if (detectsRelatedRows()) {
+      files.keepRelatingColumns();
+    }
     open(heldBy.name());
     Optional<double[]> times =
         heldBy.name().isEmpty()
@@ -96,7 +105,12 @@ final class FileSplit {
     }
     List<String> clients =
         clientColumn().isEmpty() ? List.of() : filledCells(clientColumn(), "--split by");
-    byte[] parts = fits(stored, file) ? stored : parts(clients, heldBy, times);
+    byte[] parts =
+        fits(stored, file)
+                && IntStream.range(0, stored.length)
+                    .allMatch(row -> stored[row] != StratifiedHoldOut.OPEN)
+            ? stored
+            : parts(clients, heldBy, times, stored);
     if (known == null && isStratified()) {
       file = file.withCategoriesOf(row -> parts[row] == StratifiedHoldOut.TRAIN, notes);
     }
@@ -143,7 +157,8 @@ final class FileSplit {
   }
 
   /** Returns the set of each sample. Test rows that the clients' files supply stay test rows. */
-  private byte[] parts(List<String> clients, HoldOutColumn heldBy, Optional<double[]> times) {
+  private byte[] parts(
+      List<String> clients, HoldOutColumn heldBy, Optional<double[]> times, byte[] stored) {
     List<String> sets = joined == null ? List.of() : file.cells(joined.setColumn());
     int[] free =
         IntStream.range(0, file.size())
@@ -160,17 +175,20 @@ final class FileSplit {
             source.option("validation").isEmpty(),
             source.option("test").isEmpty() && !hasTestRows);
     byte[] ofFree;
-    if (times.isPresent()) {
-      double[] all = times.get();
-      ofFree =
-          holdOut.latest(Arrays.stream(free).mapToDouble(row -> all[row]).toArray(), heldBy.name());
-      notes.add(heldBy.note(true));
-    } else if (!heldBy.name().isEmpty()) {
-      int[] groups = ids(filledCells(heldBy.name(), "--holdout-by"), free);
-      ofFree = holdOut.grouped(groups, ids(clients, free), classes(free), heldBy.name());
-      notes.add(heldBy.note(false));
+    if (heldBy.name().isEmpty()) {
+      ofFree = drawRelated(holdOut, clients, free).orElseGet(() -> draw(holdOut, clients, free));
     } else {
-      ofFree = draw(holdOut, clients, free);
+      int[] ids =
+          times.isPresent()
+              ? null
+              : ids(
+                  filledCells(heldBy.name(), "--holdout-by"),
+                  IntStream.range(0, file.size()).toArray());
+      ofFree = drawBy(new RelatedRows.Key(heldBy, ids, times.orElse(null)), holdOut, clients, free);
+      notes.add(heldBy.note(isByTime, true));
+    }
+    if (fits(stored, file)) {
+      ofFree = keeping(stored, ofFree, free);
     }
     byte[] parts = new byte[file.size()];
     Arrays.fill(parts, StratifiedHoldOut.TEST);
@@ -178,6 +196,88 @@ final class FileSplit {
       parts[free[i]] = ofFree[i];
     }
     return parts;
+  }
+
+  private byte[] drawBy(
+      RelatedRows.Key key, StratifiedHoldOut holdOut, List<String> clients, int[] rows) {
+    isByTime = key.times() != null;
+    if (isByTime) {
+      return holdOut.latest(
+          Arrays.stream(rows).mapToDouble(row -> key.times()[row]).toArray(), key.column().name());
+    }
+    groups = RowCopies.numbered(Arrays.stream(rows).mapToLong(row -> key.groups()[row]).toArray());
+    return holdOut.grouped(groups, ids(clients, rows), classes(rows), key.column().name());
+  }
+
+  private boolean detectsRelatedRows() {
+    return FileSamples.isTable(source)
+        && source.option(HOLDOUT_BY).isEmpty()
+        && ReadingVersion.of(source).has(ReadingRule.RELATED_ROWS);
+  }
+
+  /** Splits by the first column that relates rows, if the test rows are to be new in it. */
+  private Optional<byte[]> drawRelated(
+      StratifiedHoldOut holdOut, List<String> clients, int[] rows) {
+    if (!detectsRelatedRows() || !(holdOut.validates() || holdOut.tests())) {
+      return Optional.empty();
+    }
+    RelatedRows related = new RelatedRows(file);
+    for (var keys = related.keys(!holdOut.tests()).iterator(); keys.hasNext(); ) {
+      RelatedRows.Key key = keys.next();
+      if (!holdOut.tests() && !hasNewTestRows(related, key, rows)) {
+        continue;
+      }
+      byte[] parts = drawBy(key, holdOut, clients, rows);
+      int[] ofClients = ids(clients, rows);
+      if (IntStream.range(0, rows.length)
+              .filter(i -> parts[i] == StratifiedHoldOut.TRAIN)
+              .map(i -> ofClients[i])
+              .distinct()
+              .count()
+          == RowCopies.count(ofClients)) {
+        if (!isByTime && known == null) {
+          open(key.column().name());
+        }
+        heldOutWarnings.add(
+            key.column().note(isByTime, known == null) + " (--holdout-by none splits at random)");
+        return Optional.of(parts);
+      }
+      // Each client needs training rows.
+      groups = null;
+      isByTime = false;
+    }
+    return Optional.empty();
+  }
+
+  private boolean hasNewTestRows(RelatedRows related, RelatedRows.Key key, int[] free) {
+    if (hasTestRows) {
+      return key.areNewBeside(free);
+    }
+    return FileSamples.read(
+        new DataSource(source.beside("test")),
+        file.schema(),
+        test -> {
+          test.keepRelatingColumns();
+          return related.areNew(key, test.samples());
+        });
+  }
+
+  /** Keeps the sets of a start model's rows, with their groups if that leaves rows to hold out. */
+  private byte[] keeping(byte[] stored, byte[] drawn, int[] rows) {
+    byte[] given = new byte[rows.length];
+    for (int i = 0; i < rows.length; i++) {
+      // Rows that were held out may no longer be the latest.
+      given[i] =
+          isByTime && stored[rows[i]] != StratifiedHoldOut.TRAIN
+              ? StratifiedHoldOut.OPEN
+              : stored[rows[i]];
+    }
+    return Optional.ofNullable(groups)
+        .flatMap(together -> StratifiedHoldOut.keeping(given, drawn, together))
+        .or(
+            () ->
+                StratifiedHoldOut.keeping(given, drawn, IntStream.range(0, rows.length).toArray()))
+        .orElse(drawn);
   }
 
   /** Draws the set of each of {@code rows}, or of each group of copies if there are many. */
@@ -193,8 +293,7 @@ final class FileSplit {
             .flatMap(cells -> RowCopies.groups(cells, rows, classes));
     int[] ofClients = ids(clients, rows);
     if (copies.isPresent()) {
-      hasCopies = true;
-      int[] groups = copies.get();
+      groups = copies.get();
       heldOutWarnings.add("warning: " + RowCopies.note(groups));
       if (clients.isEmpty()) {
         return holdOut.grouped(groups, ofClients, classes, "");
@@ -310,7 +409,8 @@ final class FileSplit {
       if (FileSamples.isTable(source)
           && source.option(HOLDOUT_BY).isEmpty()
           && (drawsTest || source.option("validation").isEmpty())
-          && !hasCopies) {
+          && groups == null
+          && !isByTime) {
         all.addAll(SplitWarnings.ofRows(data, drawsTest ? "test" : "validation"));
       }
     }

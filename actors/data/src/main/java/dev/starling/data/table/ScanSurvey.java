@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -330,7 +331,7 @@ public final class ScanSurvey {
             : Arrays.stream(ofClasses).sum();
     TableFile.noteMissingValues(training, cells, samples.encoders(), targets.rows() - kept, notes);
     if (table.keys >= 0) {
-      notes.add(table.heldBy.note(scan.lottery().points().key().isTime()));
+      notes.add(table.heldBy.note(scan.lottery().points().key().isTime(), true));
     }
     notes.addAll(RobustScaling.notes(schema));
     notes.replaceAll(table.input::withOwnRows);
@@ -362,12 +363,11 @@ public final class ScanSurvey {
 
   private long[] rowsOfFeatures(ColumnEncoder encoder, ColumnSummary training) {
     long[] rows = new long[encoder.features()];
-    for (int i = 0; encoder.categories() != null && i < encoder.categories().size(); i++) {
-      String category = encoder.categories().category(i);
-      rows[i] =
-          category.equals(FeatureColumn.MISSING)
-              ? training.missing()
-              : training.categories().count(List.of(category));
+    if (encoder.categories() != null) {
+      Map<String, Long> counts = training.categories().counts();
+      counts.put(FeatureColumn.MISSING, training.missing());
+      counts.keySet().removeIf(text -> encoder.indexOf(text) < 0);
+      counts.forEach((text, count) -> rows[encoder.indexOf(text)] += count);
     }
     if (encoder.isPooled()) {
       rows[rows.length - 1] = samplesOfSets[StratifiedHoldOut.TRAIN] - Arrays.stream(rows).sum();

@@ -43,8 +43,15 @@ public final class TableFile implements AutoCloseable {
   /** Null until the text is parsed. */
   private Table table;
 
+  private boolean keepsRelating;
+
   public TableFile(TableInput file) {
     this.file = file;
+  }
+
+  /** Also parses the columns that {@link RelatedRows} needs. Call it before opening the samples. */
+  public void keepRelatingColumns() {
+    keepsRelating = true;
   }
 
   /**
@@ -214,15 +221,17 @@ public final class TableFile implements AutoCloseable {
   }
 
   /** Selects the features, the target, and the columns by which rows are split or weighted. */
-  private static IntPredicate usedColumns(
+  private IntPredicate usedColumns(
       TableFormat format, SourceSpec spec, int target, IntPredicate isFeature) {
     List<String> named =
         List.of(
             spec.option("by"),
             spec.option("sample-weights"),
             HoldOutColumn.parse(spec.option("holdout-by")).name());
+    TableOptions options = TableOptions.of(spec);
     return column ->
         column == target
+            || (keepsRelating && RelatedRows.mayRelate(format, options, column))
             || isFeature.test(column)
             || named.contains(format.nameOf(column))
             || named.contains(Integer.toString(column + 1));

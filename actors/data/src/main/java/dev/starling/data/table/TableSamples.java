@@ -22,7 +22,9 @@ import dev.starling.data.table.format.TableOptions;
 import dev.starling.data.table.survey.ColumnSummary;
 import dev.starling.data.table.survey.CountingLimit;
 import dev.starling.data.table.survey.TableSurvey;
+import dev.starling.data.text.NumberText;
 import java.nio.DoubleBuffer;
+import java.nio.LongBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -121,7 +123,7 @@ record TableSamples(
 
   @Override
   public List<String> cells(String column) {
-    int index = OptionColumns.ofSplit(name(), table.format(), targetColumn, column);
+    int index = indexOf(column);
     List<String> cells = new ArrayList<>(size);
     Map<String, String> distinct = new HashMap<>();
     forEachOfSamples(
@@ -133,6 +135,39 @@ record TableSamples(
           }
         });
     return cells;
+  }
+
+  int indexOf(String column) {
+    return OptionColumns.ofSplit(name(), table.format(), targetColumn, column);
+  }
+
+  /** Returns a code per sample that is equal for equal cells, and unique for a missing one. */
+  long[] codes(int column) {
+    LongBuffer codes = LongBuffer.allocate(size);
+    forEachOfSamples(
+        any -> true,
+        block -> {
+          Column cells = block.column(column);
+          for (char entry : cells.codes()) {
+            boolean isMissing = cells.isText(entry) && NumberText.isMissing(cells.text(entry));
+            codes.put(isMissing ? Long.MAX_VALUE - codes.position() : cells.code(entry));
+          }
+        });
+    return codes.array();
+  }
+
+  /** Returns each sample's value of a column of times, in seconds; −∞ if it is missing. */
+  double[] times(ColumnEncoder column) {
+    DoubleBuffer times = DoubleBuffer.allocate(size);
+    forEachBlock(
+        any -> true,
+        block -> {
+          SampleBlock.Values values = block.column(encoders.indexOf(column));
+          for (int row = 0; row < block.rows(); row++) {
+            times.put(Double.isNaN(values.get(row)) ? Double.NEGATIVE_INFINITY : values.get(row));
+          }
+        });
+    return times.array();
   }
 
   @Override
@@ -203,7 +238,18 @@ record TableSamples(
                 i, FrequentCategories.ofTrainingRows(encoders.get(i), training, table.options())));
     TableColumns.recountCategories(table.format(), table.options(), encoders, fitted, notes);
     DataSchema own = unscaled(table.format(), fitted, schema.target());
-    int fewer = schema.features() - own.features();
+    long merged = 0;
+    for (int i : counts.keySet()) {
+      merged +=
+          encoders.get(i).categories().categories().stream()
+              .filter(text -> fitted.get(i).categories().find(text) != fitted.get(i).indexOf(text))
+              .count();
+    }
+    if (merged > 0) {
+      notes.add(
+          "categories merged with one that differs only in letter case: %,d".formatted(merged));
+    }
+    long fewer = schema.features() - own.features() - merged;
     if (fewer > 0) {
       notes.add(
           "categories with too few training rows for a feature of their own: %,d".formatted(fewer));

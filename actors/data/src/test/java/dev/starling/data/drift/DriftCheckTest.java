@@ -96,8 +96,8 @@ class DriftCheckTest {
 
   @Test
   void shouldGiveUnknownCategoriesOneLine() throws IOException {
-    assertThat(only(row -> row[SHOP] = "NORTH"))
-        .startsWith("column 'shop': 400 rows contain 'NORTH'")
+    assertThat(only(row -> row[SHOP] = "nord"))
+        .startsWith("column 'shop': 400 rows contain 'nord'")
         .endsWith("100 % of the values are new or missing, against 0 % in training");
   }
 

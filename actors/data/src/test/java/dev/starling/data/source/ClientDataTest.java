@@ -320,7 +320,7 @@ class ClientDataTest {
         .hasSize(5)
         .doesNotContainAnyElementsOf(firstFeature(data.train()));
     assertThat(DataSources.open(file.toString(), SEED).notes())
-        .anyMatch(note -> note.contains("'person' seems to identify persons"));
+        .anyMatch(note -> note.contains("'person' are held out together"));
     assertThatThrownBy(() -> DataSources.open(file + "?target=state&holdout-by=state", SEED))
         .hasMessageContaining("is the target");
   }

@@ -4,11 +4,10 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.Deflated;
 import dev.starling.data.sample.SplitPoints;
 import dev.starling.data.sample.StratifiedHoldOut;
-import dev.starling.data.schema.AgreedSchema;
-import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.source.DataSource;
 import dev.starling.data.source.ShardedTable;
 import dev.starling.data.table.ScanSurvey;
+import dev.starling.saved.ModelJson;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -105,7 +104,7 @@ public record TablePlan(
 
   private static Deflated pack(ShardedTable table, DataSchema schema, int[] rowsOfFeatures) {
     return Deflated.ofTexts(
-            SchemaJson.write(AgreedSchema.of(schema)),
+            ModelJson.writeSchema(schema),
             Arrays.stream(rowsOfFeatures)
                 .mapToObj(Integer::toString)
                 .collect(Collectors.joining("\n")))
@@ -115,7 +114,7 @@ public record TablePlan(
   }
 
   public DataSchema schema() {
-    return SchemaJson.read(packed.texts()[0]).data();
+    return ModelJson.read(packed.texts()[0]).data();
   }
 
   /**

@@ -1,13 +1,19 @@
 package dev.starling.ops.onnx;
 
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.text.LetterCase;
 import dev.starling.data.text.NormalCell;
 import dev.starling.data.text.NumberText;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Lists the texts that stand for each category. Starling trims a cell, composes its accents and
@@ -15,11 +21,14 @@ import java.util.Map;
  * graph holds a table of spellings. Stateless.
  */
 final class CategorySpellings {
+  private static final Pattern INITIAL = Pattern.compile("(?<!\\p{L})\\p{L}");
+
   private CategorySpellings() {}
 
   /**
    * Returns the feature index by spelling: each category with composed and with decomposed accents,
-   * and the missing-value markers, all with and without one space on either side.
+   * if case is ignored also in lower case, in capitals and with capital initials, and the
+   * missing-value markers, all with and without one space on either side.
    */
   static Map<String, Long> of(FeatureColumn column) {
     Map<String, Long> indices = new LinkedHashMap<>();
@@ -29,10 +38,12 @@ final class CategorySpellings {
     }
     for (int index = 0; index < categories.size(); index++) {
       String category = categories.get(index);
-      addPadded(indices, category, index);
-      String decomposed = Normalizer.normalize(category, Normalizer.Form.NFD);
-      if (NormalCell.of(decomposed).equals(category)) {
-        addPadded(indices, decomposed, index);
+      for (String text : column.ignoresCase() ? inUsualCases(category) : List.of(category)) {
+        addPadded(indices, text, index);
+        String decomposed = Normalizer.normalize(text, Normalizer.Form.NFD);
+        if (NormalCell.of(decomposed).equals(text)) {
+          addPadded(indices, decomposed, index);
+        }
       }
     }
     int missing = categories.indexOf(FeatureColumn.MISSING);
@@ -48,6 +59,23 @@ final class CategorySpellings {
     for (String padded : List.of(text, " " + text, text + " ", " " + text + " ")) {
       indices.putIfAbsent(padded, index);
     }
+  }
+
+  /** ONNX's StringNormalizer would cover all cases, but depends on the locales of its host. */
+  private static List<String> inUsualCases(String category) {
+    if (NumberText.isMissing(category)) {
+      return List.of(category);
+    }
+    String lower = category.toLowerCase(Locale.ROOT);
+    Function<MatchResult, String> capital = letter -> letter.group().toUpperCase(Locale.ROOT);
+    return Stream.of(
+            category,
+            lower,
+            category.toUpperCase(Locale.ROOT),
+            INITIAL.matcher(lower).replaceFirst(capital),
+            INITIAL.matcher(lower).replaceAll(capital))
+        .filter(text -> LetterCase.folded(text).equals(LetterCase.folded(category)))
+        .toList();
   }
 
   private static List<String> inAllCases(String lowerCase) {

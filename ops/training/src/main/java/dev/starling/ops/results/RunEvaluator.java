@@ -203,7 +203,7 @@ public final class RunEvaluator {
             ofWeights == null ? null : ofWeights.loss(),
             new EvaluationSet(assembly.data().test(), evaluationSet.target())
                 .evaluate(kind, from.theta()));
-    from.warnings(saved).forEach(notes::add);
+    from.warnings().forEach(notes::add);
   }
 
   /**

@@ -2,16 +2,21 @@ package dev.starling.ops.results;
 
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSplit;
+import dev.starling.data.Deflated;
+import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.StoredSplit;
+import dev.starling.saved.DataPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -45,30 +50,48 @@ public final class TrainedData {
   }
 
   /**
-   * Opens a new run with {@code run.from}. On the data of the start model's run, and with its seed
-   * and hold-out options, the run keeps that run's split, so that no test row has been trained on.
+   * Opens a new run with {@code run.from}. No row that the start model was trained on is held out,
+   * as far as its run directory tells: on the same data and with the same hold-out options the run
+   * keeps the split, and otherwise see {@link TrainedRows#setsToKeep}.
    */
   public static RunAssembly openAsStartModelDid(
       RunDescription run, Function<RunDescription, RunAssembly> opener) {
     Optional<RunDirectory> earlier =
         Optional.of(Path.of(run.from())).filter(Files::exists).flatMap(WarmStart::directoryOf);
-    Optional<RunDescription.Data> withSplit =
-        earlier
-            .flatMap(StoredSplit::read)
-            .filter(split -> split.isAskedFor(run))
-            .map(split -> run.data().withDataPlan(split.plan()))
-            .filter(RunDescription.Data::fitsMessage);
-    if (withSplit.isEmpty()) {
-      return opener.apply(run);
+    Optional<StoredSplit> stored = earlier.flatMap(StoredSplit::read);
+    Optional<DataPlan> same =
+        stored.filter(split -> split.hasOptionsOf(run)).map(StoredSplit::plan);
+    RunAssembly assembly = opener.apply(withPlan(run, same));
+    byte[] drawn = assembly.data().setOfRow();
+    byte[] before = stored.map(StoredSplit::plan).orElse(DataPlan.NONE).setOfRow();
+    boolean isApplied = same.isPresent() && Arrays.equals(before, drawn);
+    if (drawn.length == 0
+        || (isApplied && isSame(earlier.orElseThrow().versions(), assembly.dataFingerprint()))) {
+      return assembly;
     }
-    RunAssembly assembly = opener.apply(run.withData(withSplit.get()));
-    byte[] stored = withSplit.get().dataPlan().setOfRow();
-    // Other data with as many rows have been given the split too.
-    boolean isMisapplied =
-        stored.length > 0
-            && stored.length == assembly.data().setOfRow().length
-            && !isSame(earlier.orElseThrow().versions(), assembly.dataFingerprint());
-    return isMisapplied ? opener.apply(run) : assembly;
+    Optional<DataPlan> kept =
+        earlier
+            .filter(any -> !run.data().placement().isLocal())
+            .flatMap(WarmStart::readRows)
+            .map(rows -> rows.setsToKeep(assembly.data(), before, same.isPresent()))
+            .filter(
+                sets ->
+                    hasOther(sets, StratifiedHoldOut.OPEN)
+                        && hasOther(sets, StratifiedHoldOut.TRAIN))
+            .map(sets -> DataPlan.NONE.withSplit(Deflated.ofDraws(sets)));
+    // Other data with as many rows have been given the stored split too.
+    return kept.isPresent() || isApplied ? opener.apply(withPlan(run, kept)) : assembly;
+  }
+
+  private static boolean hasOther(byte[] sets, byte set) {
+    return IntStream.range(0, sets.length).anyMatch(row -> sets[row] != set);
+  }
+
+  private static RunDescription withPlan(RunDescription run, Optional<DataPlan> plan) {
+    return plan.map(run.data()::withDataPlan)
+        .filter(RunDescription.Data::fitsMessage)
+        .map(run::withData)
+        .orElse(run);
   }
 
   /**

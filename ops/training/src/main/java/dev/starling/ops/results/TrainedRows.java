@@ -1,9 +1,14 @@
 package dev.starling.ops.results;
 
+import static dev.starling.data.sample.StratifiedHoldOut.OPEN;
+import static dev.starling.data.sample.StratifiedHoldOut.TRAIN;
+
 import dev.starling.data.DataSet;
+import dev.starling.data.DataSplit;
 import dev.starling.data.sample.Cells;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -75,6 +80,40 @@ final class TrainedRows {
             .filter(row -> isKnown(hashOf(set, row)) && !isTrained(hashOf(set, row)))
             .toArray();
     return rows.length == 0 ? Optional.empty() : Optional.of(set.subset(rows));
+  }
+
+  /**
+   * Returns the set that each sample must keep, or {@code OPEN}. A table that begins with the
+   * earlier one has the earlier split there. Other trained rows are recognized by their hashes, if
+   * the sketch has them all and chance does not explain them.
+   *
+   * @param earlier the split of the model's run; may be empty
+   * @param keepsHeldOut whether its validation and test rows stay in their sets
+   */
+  byte[] setsToKeep(DataSplit data, byte[] earlier, boolean keepsHeldOut) {
+    byte[] now = data.setOfRow();
+    List<DataSet> sets = List.of(data.train(), data.validation(), data.test());
+    boolean findsAll =
+        hashes.length < MAX_HASHES
+            && (chance < MIN_SHARE || shareOf(data.test()) + shareOf(data.validation()) > 0);
+    byte[] kept = new byte[now.length];
+    int[] next = new int[sets.size()];
+    int known = 0;
+    int found = 0;
+    for (int row = 0; row < now.length; row++) {
+      int hash = hashOf(sets.get(now[row]), next[now[row]]++);
+      kept[row] = findsAll && isTrained(hash) ? TRAIN : OPEN;
+      if (row < earlier.length && earlier[row] == TRAIN && isKnown(hash)) {
+        known++;
+        found += isTrained(hash) ? 1 : 0;
+      }
+    }
+    for (int row = 0;
+        found > (1 - MIN_SHARE) * known && row < Math.min(now.length, earlier.length);
+        row++) {
+      kept[row] = keepsHeldOut || earlier[row] == TRAIN ? earlier[row] : kept[row];
+    }
+    return kept;
   }
 
   byte[] toBytes() {

@@ -1,13 +1,11 @@
 package dev.starling.ops.results;
 
 import dev.starling.data.DataSet;
-import dev.starling.data.DataSplit;
 import dev.starling.model.Evaluator;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.ModelFinder;
-import dev.starling.summary.EvaluationSet;
 import dev.starling.summary.NumberFormats;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +60,7 @@ final class WarmStart {
                     .filter(run -> run.modelDescription().equals(json)));
   }
 
-  private static Optional<TrainedRows> readRows(RunDirectory run) {
+  static Optional<TrainedRows> readRows(RunDirectory run) {
     try {
       return TrainedRows.parse(Files.readAllBytes(run.trainedRows()));
     } catch (IOException noRecord) {
@@ -125,8 +123,8 @@ final class WarmStart {
         .mean();
   }
 
-  /** Returns why the held-out scores of the {@code saved} model may not hold on fresh rows. */
-  List<String> warnings(float[] saved) {
+  /** Returns why the held-out scores may not hold on fresh rows. */
+  List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     if (earlierRows().isEmpty() && drawsTestSet(assembly.description())) {
       warnings.add(
@@ -135,8 +133,8 @@ final class WarmStart {
     }
     if (testShare > 0) {
       warnings.add(
-          "the start model was trained on %s of the test rows, so the test scores may not hold on fresh rows%s"
-              .formatted(NumberFormats.share(testShare), scoreOnUnseenRows(saved)));
+          "the start model was trained on %s of the test rows, so the test scores may not hold on fresh rows"
+              .formatted(NumberFormats.share(testShare)));
     }
     if (validationShare > 0) {
       warnings.add(
@@ -150,25 +148,5 @@ final class WarmStart {
     return !run.data().placement().isLocal()
         && run.data().source().option("test").isEmpty()
         && run.data().here().isTable();
-  }
-
-  private String scoreOnUnseenRows(float[] saved) {
-    DataSplit data = assembly.data();
-    return fresh(data.test(), testShare).stream()
-        .map(rows -> new EvaluationSet(rows, data.schema().target()))
-        .map(rows -> compareOn(rows, saved))
-        .findFirst()
-        .orElse("");
-  }
-
-  private String compareOn(EvaluationSet rows, float[] saved) {
-    var score = rows.evaluate(assembly.model(), saved);
-    return "; on %s other test rows, the saved model has %s%s"
-        .formatted(
-            NumberFormats.count(score.samples()),
-            score.describe(),
-            Arrays.equals(saved, theta)
-                ? ""
-                : ", and the start model " + rows.evaluate(assembly.model(), theta).describe());
   }
 }

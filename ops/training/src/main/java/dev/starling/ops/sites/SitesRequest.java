@@ -36,7 +36,9 @@ public record SitesRequest(SiteConfig config, SiteSelection selection) {
   Optional<AgreedSchema> declaredSchema(Optional<SavedModel> start) {
     Optional<AgreedSchema> ofFile = path(Keys.SCHEMA).map(SchemaJson::read);
     Optional<DataSchema> ofStart = start.map(saved -> saved.description().data());
-    if (ofFile.isPresent() && ofStart.isPresent() && !ofStart.get().equals(ofFile.get().data())) {
+    if (ofFile.isPresent()
+        && ofStart.isPresent()
+        && !asFile(ofStart.get()).equals(asFile(ofFile.get().data()))) {
       throw new DataException(
           "--from was trained with another schema than --schema: remove --schema");
     }
@@ -46,6 +48,10 @@ public record SitesRequest(SiteConfig config, SiteSelection selection) {
     }
     declared.ifPresent(this::requireNoContradiction);
     return declared;
+  }
+
+  private static String asFile(DataSchema schema) {
+    return SchemaJson.write(AgreedSchema.of(schema));
   }
 
   private void requireNoContradiction(AgreedSchema schema) {

@@ -10,9 +10,11 @@ import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
+import dev.starling.data.text.LetterCase;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.Spelling;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -27,6 +29,7 @@ import java.util.Map;
  * @param time null unless the column holds times
  * @param mayListMarkers whether a text such as NA is a category if it is among the categories
  * @param bySpelling finds a category that a later file stores in another type
+ * @param byFoldedCase finds a category in another letter case; empty if case matters
  */
 public record ColumnEncoder(
     int column,
@@ -36,7 +39,8 @@ public record ColumnEncoder(
     TimeFeatures time,
     NumberText numbers,
     boolean mayListMarkers,
-    Map<String, Integer> bySpelling) {
+    Map<String, Integer> bySpelling,
+    Map<String, Integer> byFoldedCase) {
   /** The value of a cell that does not have the type of its column. */
   static final double INVALID = Double.POSITIVE_INFINITY;
 
@@ -52,19 +56,36 @@ public record ColumnEncoder(
         known.time(),
         numbers,
         reading.has(ReadingRule.OWN_MISSING_MARKS),
-        reading.has(ReadingRule.STORED_TYPES) ? Spelling.indicesOf(known.categories()) : Map.of());
+        reading.has(ReadingRule.STORED_TYPES) ? Spelling.indicesOf(known.categories()) : Map.of(),
+        known.ignoresCase() ? foldedIndices(known.categories()) : Map.of());
+  }
+
+  private static Map<String, Integer> foldedIndices(List<String> categories) {
+    Map<String, Integer> indices = new HashMap<>();
+    for (int i = 0; i < categories.size(); i++) {
+      indices.putIfAbsent(LetterCase.folded(categories.get(i)), i);
+    }
+    return indices;
   }
 
   /** Returns the encoder of times, or of numbers if {@code time} is null. */
   public static ColumnEncoder ofNumbers(
       int column, String name, TimeFeatures time, NumberText numbers) {
-    return new ColumnEncoder(column, name, null, false, time, numbers, false, Map.of());
+    return new ColumnEncoder(column, name, null, false, time, numbers, false, Map.of(), Map.of());
   }
 
   /** Returns a one-hot encoder of the same column. */
-  public ColumnEncoder with(List<String> newCategories, boolean poolsOthers) {
+  public ColumnEncoder with(List<String> newCategories, boolean poolsOthers, boolean ignoresCase) {
     return new ColumnEncoder(
-        column, name, CategoryIndex.of(newCategories), poolsOthers, null, numbers, true, Map.of());
+        column,
+        name,
+        CategoryIndex.of(newCategories),
+        poolsOthers,
+        null,
+        numbers,
+        true,
+        Map.of(),
+        ignoresCase ? foldedIndices(newCategories) : Map.of());
   }
 
   /** Returns the column's description for a model, without scales or an imputation value. */
@@ -75,7 +96,8 @@ public record ColumnEncoder(
         0,
         Collections.nCopies(features(), Scale.NONE),
         isPooled,
-        time);
+        time,
+        !byFoldedCase.isEmpty());
   }
 
   public int features() {
@@ -102,11 +124,19 @@ public record ColumnEncoder(
             && (text.isEmpty() || !mayListMarkers || categories.find(text) < 0);
   }
 
+  /** Returns the index of the category that a text spells; −1 if there is none. */
+  public int indexOf(String text) {
+    int index = categories.find(text);
+    return index >= 0 || byFoldedCase.isEmpty()
+        ? index
+        : byFoldedCase.getOrDefault(LetterCase.folded(text), -1);
+  }
+
   /** Returns an entry as {@link SampleBlock.Values} holds it, or {@link #INVALID}. */
   double value(Column cells, int entry) {
     boolean isMissing = isMissing(cells, entry);
     if (categories != null) {
-      int index = categories.find(isMissing ? FeatureColumn.MISSING : cells.text(entry));
+      int index = indexOf(isMissing ? FeatureColumn.MISSING : cells.text(entry));
       if (index < 0 && !bySpelling.isEmpty()) {
         index = bySpelling.getOrDefault(cells.spelling(entry), -1);
       }

@@ -1,13 +1,16 @@
 package dev.starling.data.table.encoding;
 
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.Moments;
 import dev.starling.data.table.format.TableOptions;
 import dev.starling.data.table.survey.ColumnSummary;
 import dev.starling.data.table.survey.TableSurvey;
+import dev.starling.data.text.LetterCase;
 import dev.starling.data.text.NumberText;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,20 +58,27 @@ public final class FrequentCategories {
 
   /**
    * Returns an encoder with the categories of the training rows alone. A category that only
-   * held-out rows have would otherwise get a feature with untrained weights.
+   * held-out rows have would otherwise get a feature with untrained weights. Spellings that differ
+   * in letter case are merged into the most frequent one.
    */
   public static ColumnEncoder ofTrainingRows(
       ColumnEncoder ofAllRows, ColumnSummary training, TableOptions options) {
+    Map<String, Long> rows = training.categories().counts();
+    Collection<List<String>> variants = LetterCase.variants(rows);
+    boolean ignoresCase =
+        options.reading().has(ReadingRule.ANY_CASE) && !LetterCase.separatesCodes(variants, rows);
+    if (ignoresCase) {
+      variants.forEach(each -> rows.put(each.get(0), each.stream().mapToLong(rows::remove).sum()));
+    }
+    CategoryIndex counted = new CategoryIndex(rows.size());
+    rows.forEach(counted::addRows);
     List<String> categories =
-        new ArrayList<>(
-            ofAllRows.isPooled()
-                ? of(training.categories(), options)
-                : training.categories().categories().stream().sorted().toList());
+        new ArrayList<>(ofAllRows.isPooled() ? of(counted, options) : counted.categories());
     // An encoder needs a category, even if the training rows repeat none.
     if (training.missing() > 0 || categories.isEmpty()) {
       categories.add(FeatureColumn.MISSING);
     }
-    return ofAllRows.with(categories, ofAllRows.isPooled());
+    return ofAllRows.with(categories, ofAllRows.isPooled(), ignoresCase);
   }
 
   /**
@@ -100,7 +110,7 @@ public final class FrequentCategories {
     boolean isPooled =
         counted.hasOverflowed()
             || of(training.categories(), options).size() < training.categories().size();
-    return ofTrainingRows(encoder.with(inferred.categories(), isPooled), training, options)
+    return ofTrainingRows(encoder.with(inferred.categories(), isPooled, false), training, options)
         .unfitted();
   }
 }

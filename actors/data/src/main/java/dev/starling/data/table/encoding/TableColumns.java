@@ -275,7 +275,8 @@ public final class TableColumns {
     if (survey.column(column).emptyCells() > 0) {
       categories.add(FeatureColumn.MISSING);
     }
-    encoders.add(ColumnEncoder.ofNumbers(column, name, null, numbers()).with(categories, isPooled));
+    encoders.add(
+        ColumnEncoder.ofNumbers(column, name, null, numbers()).with(categories, isPooled, false));
   }
 
   /** Replaces the note on the categories of {@code before} by that on those of {@code after}. */
