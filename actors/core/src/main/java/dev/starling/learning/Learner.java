@@ -649,6 +649,8 @@ public final class Learner implements LearnerView, AutoCloseable {
 
   /** Reacts to the protocol's state after an input: a diverged message, or the end of a round. */
   private void endRound(long nowNs, LearnerEffects effects) {
+    // Sending may change θ too: push-sum keeps the rounding error of what it gives away.
+    updates.onMixed(theta);
     if (protocol.isBroken()) {
       quarantine(MESSAGE_DIVERGED, nowNs, effects);
     }
