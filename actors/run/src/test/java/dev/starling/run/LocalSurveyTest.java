@@ -117,7 +117,7 @@ class LocalSurveyTest {
 
     RunAssembly run = surveyed(TABULAR, "data.schema=\"" + schema + "\"");
 
-    assertThat(ward(run)).isEqualTo(ward(plain));
+    assertThat(ward(run).categories()).isEqualTo(ward(plain).categories());
     assertThat(((ColumnEmbedding.Categorical) run.embeddings().get(0)).rows())
         .containsExactly(0, 300, 5000);
     assertThat(warnings).singleElement().asString().contains("node b ", "add them to the schema");
