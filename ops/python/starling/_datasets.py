@@ -41,6 +41,7 @@ class Samples:
         labels: an array with one label or number per sample; None for samples to predict.
         first_values: the first number of each sample.
         features: the number of values in the first input of a sample.
+        label_shape: the shape in which the user has given one label, such as () or (1,).
     """
     argument: str
     inputs: Any
@@ -48,6 +49,7 @@ class Samples:
     first_values: Any
     features: int
     is_dataset: bool
+    label_shape: tuple[int, ...]
 
     def __len__(self) -> int:
         return len(self.first_values)
@@ -96,13 +98,15 @@ def _read_arrays(values: Sequence[Any], argument: str, is_labelled: bool) -> Sam
     if len(set(lengths)) > 1 or not lengths[0]:
         raise ValueError(f"'{argument}' needs arrays of one length above 0, but has the lengths {lengths}")
     labels = _labels(values[-1], argument) if is_labelled else None
+    label_shape = tuple(arrays[-1].shape[1:]) if is_labelled else ()
     arrays = arrays[:-1] if is_labelled else arrays
     first = arrays[0]
     features = math.prod(first.shape[1:])
     corner = first[(slice(None), *[0] * (first.ndim - 1))] if features else [0] * len(first)
     # Only a contiguous array is pickled without a copy.
     inputs = tuple(each if _is_tensor(each) or each.flags.forc else each.copy() for each in arrays)
-    return Samples(argument, inputs, labels, _finite(corner, argument), features, is_dataset=False)
+    return Samples(argument, inputs, labels, _finite(corner, argument), features, is_dataset=False,
+                   label_shape=label_shape)
 
 
 def _read_dataset(dataset: Any, argument: str, is_labelled: bool) -> Samples:
@@ -126,8 +130,9 @@ def _read_dataset(dataset: Any, argument: str, is_labelled: bool) -> Samples:
             values = _numpy(first, argument).reshape(-1)
             features = values.size
             first_values.append(values[0] if features and values.dtype.kind in "biuf" else 0)
+    label_shape = _numpy(sample[-1], argument).shape if is_labelled else ()
     return Samples(argument, dataset, _labels(labels, argument) if is_labelled else None,
-                   _finite(first_values, argument), features, is_dataset=True)
+                   _finite(first_values, argument), features, is_dataset=True, label_shape=label_shape)
 
 
 @contextlib.contextmanager
@@ -249,7 +254,8 @@ def store_dataset(sets: Mapping[str, Samples], classes: Sequence[Any], folder: P
             mapped.append(buffer.raw())
         return buffer.raw().nbytes < MIN_MAPPED_BYTES
 
-    mapped.insert(0, dumps([(len(each), each.inputs, each.is_dataset) for each in sets.values()], argument, is_in_band))
+    pickled = [(len(each), each.inputs, each.is_dataset, each.label_shape) for each in sets.values()]
+    mapped.insert(0, dumps(pickled, argument, is_in_band))
     blocks.append(struct.pack(f">I{len(mapped)}Q", len(mapped), *map(len, mapped)))
     end = sum(map(len, blocks))
     for block in mapped:

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any, Iterable, Iterator, Sequence
 
 HASH_DIGITS = 16
+PRIVATE = 0o600
 REMOVE_WHEN_PIPE_CLOSES = 'read -r _; rm -rf -- "$1"'
 
 
@@ -32,12 +33,13 @@ def digest(blocks: Iterable[Any]) -> str:
 
 
 def store_blocks(blocks: Sequence[Any], folder: Path, pattern: str) -> Path:
-    """Writes buffers to one file, unless it exists. Their hash replaces `{}` in `pattern`, the file's name."""
+    """Writes buffers to one private file, unless it exists. Their hash replaces `{}` in `pattern`, its name."""
     stored = folder.absolute() / pattern.format(digest(blocks))
     if not stored.exists():
         folder.mkdir(parents=True, exist_ok=True)
         with temporary_folder(folder) as temporary:
             with (temporary / stored.name).open("wb") as file:
                 file.writelines(blocks)
+            (temporary / stored.name).chmod(PRIVATE)
             (temporary / stored.name).replace(stored)
     return stored

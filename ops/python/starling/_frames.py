@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Container
 
-from ._files import digest, temporary_folder
+from ._files import PRIVATE, digest, temporary_folder
 
 if TYPE_CHECKING:
     from pandas import DataFrame, Series
@@ -41,6 +41,7 @@ def store(frame: DataFrame, folder: Path, untimed: Container[str] = ()) -> Path:
     with temporary_folder(folder) as temporary:
         written = temporary / "data.parquet"
         _write(frame, written)
+        written.chmod(PRIVATE)
         with written.open("rb") as file:
             stored = folder.absolute() / f"data-{digest(iter(lambda: file.read(1 << 20), b''))}.parquet"
         return stored if stored.exists() else written.replace(stored)

@@ -95,42 +95,43 @@ def _pickler(cloudpickle: Any) -> Any:
         import torch
         return torch.frombuffer(memory, dtype=dtype).view(shape).detach().requires_grad_(requires_grad)
 
-    class Pickler(cloudpickle.CloudPickler):
+    by_value = cloudpickle.CloudPickler(io.BytesIO(), protocol=5)
+
+    # The pickler in C lets nobody reduce a set, whose order differs between processes.
+    class Pickler(pickle._Pickler):
+        dispatch_table = by_value.dispatch_table
+
+        def memoize(self, value: Any) -> None:
+            # Before Python 3.12.5, two equal buffers of at most one byte fail an assertion.
+            if id(value) not in self.memo:  # type: ignore[attr-defined]
+                super().memoize(value)  # type: ignore[misc]
+
         def reducer_override(self, value: Any) -> Any:
+            if type(value) in (str, int, float, tuple, list, dict):
+                return NotImplemented
+            if type(value) in (set, frozenset):
+                return type(value), (sorted(value, key=repr),)
             if torch and type(value) is torch.Tensor and _is_dense(value):
                 # PyTorch would write an address, and the whole storage of a view.
                 memory = value.detach().cpu().resolve_conj().contiguous().view(-1)
                 memory = memory.as_strided((memory.numel(),), (1,)).view(torch.uint8).numpy()
                 return rebuild_tensor, (pickle.PickleBuffer(memory), value.dtype, tuple(value.shape),
                                         value.requires_grad)
-            if isinstance(value, types.CodeType):
-                code = value.replace(co_filename="<cell>") if _is_cell(value.co_filename) else value
-                make, fields = self.dispatch_table[types.CodeType](code)
-                constants = tuple(_SortedSet(each) if type(each) is frozenset else each for each in code.co_consts)
-                return make, tuple(constants if field is code.co_consts else field for field in fields)
+            if isinstance(value, types.CodeType) and _is_cell(value.co_filename):
+                return self.dispatch_table[types.CodeType](value.replace(co_filename="<cell>"))
             if (isinstance(value, types.ModuleType)
                     and value.__name__.partition(".")[0] in cloudpickle.list_registry_pickle_by_value()):
                 # As state rather than as arguments, so that modules may import each other.
                 hidden = ("__builtins__", "__loader__", "__spec__")
                 return types.ModuleType, (value.__name__,), {
                     name: each for name, each in vars(value).items() if name not in hidden}
-            reduced = super().reducer_override(value)
+            reduced = by_value.reducer_override(value)
             if reduced is not NotImplemented and reduced[0].__name__.startswith("_make_skeleton"):
                 # The last argument but one is a random id of the class.
                 return (reduced[0], (*reduced[1][:-2], None, reduced[1][-1]), *reduced[2:])
             return reduced
 
     return Pickler
-
-
-class _SortedSet:
-    """Stands for a constant such as `{"relu", "tanh"}`, whose order differs between processes."""
-
-    def __init__(self, values: frozenset[Any]) -> None:
-        self._values = sorted(values, key=repr)
-
-    def __reduce__(self) -> Any:
-        return frozenset, (self._values,)
 
 
 def _is_dense(tensor: Any) -> bool:

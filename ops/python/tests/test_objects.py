@@ -15,6 +15,7 @@ import pytest
 from support import TIMEOUT_SECONDS, until
 
 import starling
+from starling._frames import store
 from starling._objects import Objects
 
 torch = pytest.importorskip("torch")
@@ -117,6 +118,46 @@ def test_a_large_array_is_written_without_a_copy_and_only_once():
     assert stored(data=data, test=data)["data"].endswith(file.name) and file.stat().st_ino == written.st_ino
 
 
+def test_copies_of_data_and_code_are_private_whatever_the_umask():
+    former = os.umask(0)
+    try:
+        stored(data=PAIR)
+        store(pandas.DataFrame({"y": [1]}), Path("files"))
+    finally:
+        os.umask(former)
+
+    assert [file.stat().st_mode & 0o777 for file in Path("files").iterdir()] == [0o600] * 3
+
+
+def own_loss(data, loss):
+    """Returns the loss of a worker for the outputs [[0], [1], [2]]."""
+    script = """
+import sys, torch
+from starling_worker.model import Session
+session, (code, data) = Session(None), sys.argv[1:]
+session.build(chr(0).join([code, "lambda", "loss=lambda_", "2", "0"]).encode())
+session.open_dataset(data.encode())
+session._targets = torch.arange(3.0)
+try:
+    print(session._loss(torch.arange(3.0, requires_grad=True).view(3, 1), 3, False).item())
+except ValueError as error:
+    print(error)
+"""
+    files = stored(data=data, model=lambda: nn.Linear(2, 1), loss=loss)
+    return python("-c", script, files["model"].split(":")[1], files["data"].removeprefix("dataset:"),
+                  PYTHONPATH=str(WORKER)).strip()
+
+
+def test_an_own_loss_gets_the_target_in_the_users_shape_and_may_not_pair_it_with_all_outputs():
+    x, y = torch.ones(3, 2), torch.arange(3.0)
+
+    # The second term pairs outputs, and targets, among themselves.
+    assert own_loss((x, y), lambda output, target: ((output.squeeze() - target) ** 2).mean() + (
+        (output - output.squeeze()) - (target[:, None] - target)).abs().sum()) == "0.0"
+    assert "to all pairs of samples. The target has the shape [3, 1]" in own_loss(
+        list(zip(x, y[:, None])), lambda output, target: ((output.squeeze() - target) ** 2).mean())
+
+
 def test_reading_a_dataset_leaves_the_callers_generators_alone():
     data = Noisy(4)
     states = random.getstate(), numpy.random.get_state()[1].tolist(), torch.get_rng_state().tolist()
@@ -163,12 +204,15 @@ def test_code_is_named_by_its_content_and_loads_without_cloudpickle_or_the_users
     Path("parts/sizes.py").write_text("import parts\nWIDTH = 3\ndef width(): return parts.sizes.WIDTH\n")
     Path("script.py").write_text("""
 import pathlib, torch, parts, starling._objects
+KNOWN = {'relu', 'gelu', 'tanh', 'silu', 'elu'}
 class Tied(torch.nn.Module):
     def __init__(self):
         super(Tied, self).__init__()
         self.a, self.b = (torch.nn.Linear(parts.sizes.width(), 3).requires_grad_(False) for _ in "ab")
         self.b.weight = self.a.weight
-        assert 'relu' in {'relu', 'gelu', 'tanh', 'silu', 'elu'}
+        assert 'relu' in {'relu', 'gelu', 'tanh', 'silu', 'elu'} & KNOWN
+        for name in 'uvwxyz':
+            self.register_buffer(name, torch.tensor(True), persistent=False)
 def name():
     torch.manual_seed(1)
     return starling._objects.Objects({"model": Tied()}, pathlib.Path("files")).arguments["model"]
@@ -187,6 +231,7 @@ class Absent:
 sys.meta_path.insert(0, Absent())
 module = pickle.load(open({first.split(':')[1]!r}, "rb"))["Tied"]
 assert module.a.weight is module.b.weight and not module.a.weight.requires_grad and type(module)().a.in_features == 3
+assert module.z and 'z' not in module.state_dict()
 """)
 
 

@@ -20,7 +20,8 @@ RUN ln -s /opt/starling-* /opt/starling \
   && rm -rf /tmp/run /root/.javacpp /root/.cache \
   && groupadd --gid 10001 starling \
   && useradd --uid 10001 --gid 10001 --create-home --home-dir /var/lib/starling starling \
-  && install -d -m 700 -o starling -g starling /var/lib/starling/.config /var/lib/starling/.config/starling
+  && install -d -m 700 -o starling -g starling /var/lib/starling/.config /var/lib/starling/.config/starling \
+    /var/lib/starling/.local /var/lib/starling/.local/state /var/lib/starling/.local/state/starling
 
 # The image holds no token: set STARLING_TOKEN or STARLING_TOKEN_FILE, or share a volume at .config/starling.
 # Numeric, because Kubernetes cannot verify runAsNonRoot for a user name.

@@ -8,8 +8,11 @@ x-node: &node
   shm_size: 1gb
   # A node hands its learners over to other nodes before it exits.
   stop_grace_period: 60s
-  # The first node to start makes the token here. To see it: docker compose exec node1 starling token
-  volumes: ["token:/var/lib/starling/.config/starling"]
+  volumes:
+    # The first node to start makes the token here. To see it: docker compose exec node1 starling token
+    - "token:/var/lib/starling/.config/starling"
+    # Unfetched results, in a folder per --name.
+    - "results:/var/lib/starling/.local/state/starling"
   environment:
     # Limits the Java heap; models need off-heap memory in addition.
     STARLING_JAVA_OPTS: -Xmx1g
@@ -37,3 +40,4 @@ services:
 
 volumes:
   token: {}
+  results: {}

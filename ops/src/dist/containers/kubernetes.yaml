@@ -98,9 +98,10 @@ spec:
           volumeMounts:
             - {name: shm, mountPath: /dev/shm}
             - {name: home, mountPath: /var/lib/starling}
+            - {name: results, mountPath: /var/lib/starling/.local/state/starling}
             - {name: tmp, mountPath: /tmp}
       volumes:
-        # Unfetched results, caches and the unpacked native libraries. Deleted with the pod, unless you claim a volume.
+        # Caches and the unpacked native libraries. Deleted with the pod.
         - name: home
           emptyDir: {}
         - name: tmp
@@ -108,3 +109,10 @@ spec:
         # For the log buffers of the transport. They count as memory of the pod.
         - name: shm
           emptyDir: {medium: Memory, sizeLimit: 1Gi}
+  # Unfetched results outlive their pod, in a volume of the default storage class.
+  volumeClaimTemplates:
+    - metadata: {name: results}
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 10Gi}

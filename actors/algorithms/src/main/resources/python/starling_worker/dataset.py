@@ -34,14 +34,15 @@ class Samples:
             blocks.append(memory[end - length:end])
         if end > len(memory):
             raise Refusal(f"{path} is truncated: it ends in the middle of its data")
-        # Per set: its size, its arrays or its Dataset, and whether it is a Dataset.
+        # Per set: its size, its arrays or its Dataset, whether it is a Dataset, and the shape of one label.
         self._sets = pickle.loads(blocks[0], buffers=blocks[1:])
-        self._starts = [0, *itertools.accumulate(size for size, _, _ in self._sets)]
+        self._starts = [0, *itertools.accumulate(size for size, *_ in self._sets)]
+        self.label_shape: tuple[int, ...] = self._sets[0][3]
 
     def inputs(self, rows: torch.Tensor, device: torch.device | None) -> Sequence[Any]:
         """Returns the arguments of the module for some rows of one set."""
         index = bisect.bisect(self._starts, int(rows[0])) - 1
-        _, source, is_dataset = self._sets[index]
+        _, source, is_dataset, _ = self._sets[index]
         rows = rows - self._starts[index] if index else rows
         if is_dataset:
             batch = default_collate([_without_label(source[row]) for row in rows.tolist()])

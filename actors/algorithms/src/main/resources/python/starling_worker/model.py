@@ -1,6 +1,7 @@
 """The role of Java's `TorchModel`: computes the losses, gradients and predictions of a user's module."""
 from __future__ import annotations
 
+import contextlib
 import ctypes
 import gc
 import inspect
@@ -44,6 +45,7 @@ class Session(BaseSession):
         super().__init__(channel)
         self._restore: Callable[[], None] = lambda: None
         self._samples: Samples | None = None
+        self._is_loss_checked = False
 
     def build(self, argument: bytes) -> str:
         """Makes the module, and describes its tensors."""
@@ -240,7 +242,12 @@ class Session(BaseSession):
             targets = targets.view(scores.shape)
         functional, reduction = torch.nn.functional, "none" if is_weighted else "mean"
         if self._own_loss is not None:
-            loss = self._own_loss(output, targets)
+            if self._samples is not None:
+                targets = targets.view(rows, *self._samples.label_shape)
+            check: Any = contextlib.nullcontext() if self._is_loss_checked or rows == 1 else _BroadcastCheck(targets)
+            with check:
+                loss = self._own_loss(output, targets)
+            self._is_loss_checked |= rows > 1
             if not isinstance(loss, torch.Tensor) or loss.numel() not in (rows, rows if is_weighted else 1):
                 raise Refusal("the loss must return a tensor with one value per sample"
                               + (", because the samples have weights" if is_weighted else ", or their mean"))
@@ -253,6 +260,27 @@ class Session(BaseSession):
         if is_weighted:
             loss = loss.reshape(rows) * self._on_device(self._weights[:rows])
         return loss.mean() if loss.ndim else loss
+
+
+class _BroadcastCheck(torch.overrides.TorchFunctionMode):
+    """Rejects an operation that pairs each sample's output with the targets of all samples.
+
+    Only what comes from the output has a gradient, so a ranking loss may pair outputs, or targets, among themselves.
+    """
+
+    def __init__(self, targets: torch.Tensor) -> None:
+        super().__init__()
+        self._shape = list(targets.shape)
+
+    def __torch_function__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
+        result, rows = function(*args, **(kwargs or {})), self._shape[0]
+        if isinstance(result, torch.Tensor) and result.shape == (rows, rows):
+            operands = {(tuple(each.shape), each.requires_grad) for each in args if isinstance(each, torch.Tensor)}
+            if any({((rows, 1), flag), ((rows,), not flag)} <= operands for flag in (False, True)):
+                raise ValueError(f"the loss broadcasts the shapes [{rows}, 1] and [{rows}] to all pairs of samples. The"
+                                 f" target has the shape {self._shape}: use target.view_as(output), or the shape"
+                                 f" [1, {rows}] if you mean all pairs")
+        return result
 
 
 def _main_part(output: Any) -> Any:

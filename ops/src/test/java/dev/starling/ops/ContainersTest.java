@@ -7,6 +7,7 @@ import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.tls.Token;
 import dev.starling.ops.command.NodeCommand;
+import dev.starling.platform.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +82,19 @@ class ContainersTest {
         .containsPattern("name: " + Token.VARIABLE + "\\s+valueFrom: .secretKeyRef");
     assertThat(Files.readAllLines(FOLDER.resolveSibling("systemd/starling.service")))
         .contains("Environment=" + Token.FILE_VARIABLE + "=/etc/starling/token");
+  }
+
+  @Test
+  void shouldKeepUnfetchedResultsInAVolume() {
+    Path state =
+        Platform.userDirectory(
+            Map.of("HOME", "/var/lib/starling"), "XDG_STATE_HOME", ".local/state");
+    assertThat(FOLDER.resolve("Dockerfile")).content().contains(" " + state + "\n");
+    assertThat(FOLDER.resolve("compose.yaml")).content().contains("\"results:" + state + "\"");
+    assertThat(FOLDER.resolve("kubernetes.yaml"))
+        .content()
+        .contains("{name: results, mountPath: " + state + "}")
+        .containsPattern("volumeClaimTemplates:\\s+- metadata: .name: results");
   }
 
   @Test

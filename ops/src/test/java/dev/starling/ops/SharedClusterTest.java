@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,9 @@ class SharedClusterTest {
     }
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("n1"))))
         .isEqualTo("rwx------");
+    Path foreign = Files.createDirectory(folder.resolve("n2/run-foreign"));
+    Files.writeString(foreign.resolve("build.txt"), "another build");
+    Files.writeString(foreign.resolve("outcome.bin"), "a message of that build");
 
     try (ClusterNode n2 = start("n2");
         ClusterNode n1 = start("n1", n2)) {
@@ -88,7 +92,11 @@ class SharedClusterTest {
           .hasSameBinaryContentAs(folder.resolve("bob/model.npy"));
       assertThat(run("fetch " + first + " --out " + folder.resolve("again")).err())
           .contains("no reachable node has results");
+      assertThat(run("fetch foreign --out " + folder.resolve("foreign")).err())
+          .contains("another build has stored them");
     }
+    assertThat(foreign.resolve("outcome.bin")).exists();
+    IoUtil.delete(foreign.toFile(), false);
     assertThat(folder.resolve("n1")).isEmptyDirectory();
     assertThat(folder.resolve("n2")).isEmptyDirectory();
   }

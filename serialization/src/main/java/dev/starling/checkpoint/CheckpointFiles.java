@@ -76,7 +76,7 @@ public final class CheckpointFiles {
     } finally {
       Files.deleteIfExists(unfinished);
     }
-    Platform.current().forceDirectory(directory);
+    Platform.current().force(directory);
   }
 
   /**

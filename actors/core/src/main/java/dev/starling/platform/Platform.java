@@ -105,12 +105,12 @@ public enum Platform {
   }
 
   /**
-   * Fsyncs a directory, which makes the creation or renaming of its files durable. Does nothing on
-   * Windows, where Java cannot open a directory.
+   * Fsyncs a file, or a directory, which makes the creation or renaming of its files durable. Does
+   * nothing on Windows, where Java cannot open a directory.
    */
-  public void forceDirectory(Path directory) throws IOException {
+  public void force(Path path) throws IOException {
     if (this != WINDOWS) {
-      try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+      try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
         channel.force(true);
       }
     }

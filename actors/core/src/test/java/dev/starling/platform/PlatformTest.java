@@ -66,7 +66,7 @@ class PlatformTest {
     Path target = Files.writeString(folder.resolve("target"), "old");
     Path source = Files.writeString(folder.resolve("source"), "new");
     platform.replace(source, target);
-    platform.forceDirectory(folder);
+    platform.force(folder);
     assertThat(target).hasContent("new");
     assertThat(source).doesNotExist();
   }

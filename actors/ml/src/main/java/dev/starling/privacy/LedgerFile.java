@@ -62,7 +62,7 @@ final class LedgerFile implements LedgerStore {
         }
         channel.force(true);
         if (end == 0) {
-          Platform.current().forceDirectory(file.getParent());
+          Platform.current().force(file.getParent());
         }
       } catch (IOException e) {
         throw new UncheckedIOException("cannot write the privacy ledger " + file + ": " + e, e);

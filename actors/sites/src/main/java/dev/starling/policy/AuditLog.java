@@ -189,7 +189,7 @@ public final class AuditLog {
       boolean isAtLineStart = out.length() == 0;
       if (isAtLineStart) {
         // Before the first line, so that a failure leaves the file empty and the sync is repeated.
-        Platform.current().forceDirectory(file.toAbsolutePath().getParent());
+        Platform.current().force(file.toAbsolutePath().getParent());
       } else {
         out.seek(out.length() - 1);
         isAtLineStart = out.read() == '\n';

@@ -118,7 +118,7 @@ public final class SiteDirectory implements SiteDisk {
     RunDirectory.at(root).write(path, content);
     try {
       for (Path child = path; !child.equals(top); child = child.getParent()) {
-        Platform.current().forceDirectory(child.getParent());
+        Platform.current().force(child.getParent());
       }
     } catch (IOException unwritable) {
       throw new UncheckedIOException("cannot write " + path, unwritable);
@@ -141,7 +141,7 @@ public final class SiteDirectory implements SiteDisk {
     unfinished.write(unfinished.modelDescription(), ModelJson.write(model));
     exports.exportModel(unfinished, model);
     try {
-      Platform.current().forceDirectory(unfinished.root());
+      Platform.current().force(unfinished.root());
       if (Files.exists(target)) {
         // Only after a crash just before the run's state was saved.
         Path outdated = Files.createTempDirectory(target.toAbsolutePath().getParent(), ".outdated");
@@ -149,7 +149,7 @@ public final class SiteDirectory implements SiteDisk {
         IoUtil.delete(outdated.toFile(), true);
       }
       Platform.current().replace(unfinished.root(), target);
-      Platform.current().forceDirectory(target.toAbsolutePath().getParent());
+      Platform.current().force(target.toAbsolutePath().getParent());
     } catch (IOException unwritable) {
       throw new UncheckedIOException("cannot write " + target, unwritable);
     }

@@ -312,7 +312,7 @@ final class CoordinatorProtocol {
   }
 
   private void onSubmit(CoordinatorMessage.Submit submit) {
-    boolean isNew = queue.find(submit.run().id()).isEmpty();
+    boolean isNew = queue.submission(RunPart.of(submit.run())).isEmpty();
     Optional<String> refusal =
         syncs.isLast() && isNew
             ? Optional.of("the cluster is shutting down")

@@ -42,6 +42,10 @@ final class RunQueue {
         .isPresent()) {
       return Optional.empty();
     }
+    // A resumed run does not wait for the turn of a part that was stopped in the queue.
+    find(part.runId())
+        .filter(old -> old.part().number() < part.number() && !active().contains(old))
+        .ifPresent(old -> remove(old.part()));
     if (used.contains(part)
         || find(part.runId()).isPresent()
         || (part.number() == 0 && unfetched.contains(part.runId()))) {

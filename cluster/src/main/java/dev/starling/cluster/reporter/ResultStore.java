@@ -31,6 +31,7 @@ import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,6 +46,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.slf4j.Logger;
@@ -71,6 +73,7 @@ public final class ResultStore {
   private static final long FETCH_SECONDS = 60;
 
   private final Path root;
+  private final boolean isTemporary;
   private final Serialization serialization;
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(task -> Daemons.create("starling-results", task));
@@ -97,9 +100,10 @@ public final class ResultStore {
     root =
         directory.orElseGet(
             () -> SpillDirectory.get().resolve("starling-results-" + UUID.randomUUID()));
+    isTemporary = directory.isEmpty();
     serialization = SerializationExtension.get(Adapter.toClassic(system));
     folders().stream().filter(ResultStore::isFinished).forEach(each -> submit(() -> load(each)));
-    Adapter.toClassic(system).registerOnTermination((Runnable) () -> close(directory.isEmpty()));
+    Adapter.toClassic(system).registerOnTermination((Runnable) this::close);
   }
 
   private void load(Path folder) throws IOException {
@@ -184,6 +188,9 @@ public final class ResultStore {
             trained.ifPresent(run -> addLinks(folder, run));
             folder.write(folder.root().resolve(StoredOutcome.FILE), bytesOf(outcome));
             folder.write(folder.root().resolve(BUILD), Build.current().text());
+            if (!isTemporary) {
+              Daemons.create("starling-fsync", () -> force(folder.root())).start();
+            }
           } catch (IOException | RuntimeException error) {
             if (trained.isPresent()) {
               unwritten = new Unwritten(outcome, new CompletableFuture<>());
@@ -193,6 +200,17 @@ public final class ResultStore {
           }
           list(outcome);
         });
+  }
+
+  /** May take longer than a client waits for an answer, so it is not for the store's thread. */
+  private static void force(Path folder) {
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.toList()) {
+        Platform.current().force(file);
+      }
+    } catch (IOException | UncheckedIOException error) {
+      LOG.debug("cannot fsync {}, which may have been fetched meanwhile", folder, error);
+    }
   }
 
   /** Passes a failure to {@code models}, because an exception would end the lane. */
@@ -284,14 +302,15 @@ public final class ResultStore {
     Path file = folder(read.runId()).root().resolve(RunFile.requireName(read.name()));
     submit(
         () -> {
+          boolean isOutcome = read.name().equals(StoredOutcome.FILE);
           boolean isInMemory =
-              unwritten != null
-                  && unwritten.outcome().run().id().equals(read.runId())
-                  && read.name().equals(StoredOutcome.FILE);
+              isOutcome && unwritten != null && unwritten.outcome().run().id().equals(read.runId());
+          // No client could decode the outcome of another build, which is not listed.
+          boolean isListed = runs().stream().anyMatch(run -> run.runId().equals(read.runId()));
           try (InputStream in =
               isInMemory
                   ? new ByteArrayInputStream(bytesOf(unwritten.outcome()))
-                  : Files.exists(file)
+                  : Files.exists(file) && (isListed || !isOutcome)
                       ? Files.newInputStream(file)
                       : InputStream.nullInputStream()) {
             in.skipNBytes(read.offset());
@@ -311,7 +330,7 @@ public final class ResultStore {
         });
   }
 
-  private void close(boolean isTemporary) {
+  private void close() {
     submit(this::closeCurve);
     if (isTemporary) {
       submit(() -> IoUtil.delete(root.toFile(), true));

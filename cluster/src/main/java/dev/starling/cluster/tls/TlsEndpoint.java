@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -24,6 +27,9 @@ public abstract sealed class TlsEndpoint permits TlsIdentity, TokenIdentity {
   public static final String TOKEN_CIPHER_SUITE = "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256";
 
   private static final char[] NO_PASSWORD = {};
+  private static final int MAX_REFUSED = 100;
+
+  private final Set<PublicKey> refused = new HashSet<>();
 
   public abstract PrivateKey key();
 
@@ -49,6 +55,14 @@ public abstract sealed class TlsEndpoint permits TlsIdentity, TokenIdentity {
   public SSLSocketFactory sockets(X509TrustManager trust)
       throws GeneralSecurityException, IOException {
     return context(PROTOCOL, trust).getSocketFactory();
+  }
+
+  /** Returns true once for each key, and so for each process with a token. */
+  synchronized boolean isFirstRefusal(X509Certificate peer) {
+    if (refused.size() == MAX_REFUSED) {
+      refused.clear();
+    }
+    return refused.add(peer.getPublicKey());
   }
 
   SSLContext context(String protocol, X509TrustManager trust)

@@ -97,7 +97,9 @@ public final class TlsEngineProvider implements SSLEngineProvider {
     TlsEndpoint current = endpoint.get();
     try {
       X509TrustManager trust =
-          refusesSubmitters ? new SubmitterFilter(current.trust()) : current.trust();
+          current instanceof TlsIdentity
+              ? new PeerFilter(current, current.trust(), refusesSubmitters)
+              : current.trust();
       // A context per connection resumes no session, so every handshake validates the peer's chain.
       SSLEngine engine = current.context(protocol, trust).createSSLEngine(hostname, port);
       engine.setEnabledProtocols(new String[] {protocol});

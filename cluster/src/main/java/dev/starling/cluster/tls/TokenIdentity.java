@@ -15,10 +15,8 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.X509TrustManager;
@@ -40,7 +38,6 @@ final class TokenIdentity extends TlsEndpoint implements X509TrustManager {
 
   private static final Logger LOG = LoggerFactory.getLogger(Token.class);
   private static final String MAC = "HmacSHA256";
-  private static final int MAX_REFUSED = 100;
 
   // The tags of DER (ITU-T X.690).
   private static final int INTEGER = 0x02;
@@ -55,7 +52,6 @@ final class TokenIdentity extends TlsEndpoint implements X509TrustManager {
   private final PrivateKey key;
   private final X509Certificate certificate;
   private final String source;
-  private final Set<PublicKey> refused = new HashSet<>();
 
   TokenIdentity(byte[] token, String source, X500Principal subject) {
     this.source = source;
@@ -142,18 +138,15 @@ final class TokenIdentity extends TlsEndpoint implements X509TrustManager {
     }
   }
 
-  /** Logs once for each key, and so for each process. Akka does not pass on the peer's address. */
-  private synchronized void logRefusal(X509Certificate peer) {
-    if (refused.size() == MAX_REFUSED) {
-      refused.clear();
-    }
+  /** Akka does not pass on the peer's address. */
+  private void logRefusal(X509Certificate peer) {
     // The members of all users' groups search the same ports.
     X500Principal name = peer.getSubjectX500Principal();
     boolean isOtherGroup =
         Token.isIssuerOf(peer)
             && !name.equals(SUBJECT)
             && !name.equals(certificate.getSubjectX500Principal());
-    if (!isOtherGroup && refused.add(peer.getPublicKey())) {
+    if (!isOtherGroup && isFirstRefusal(peer)) {
       LOG.warn(
           "refused a peer that has {}: if it should have access, set {} there to the token that {} holds here",
           Token.isIssuerOf(peer) ? "another token" : "a certificate instead of a token",

@@ -31,6 +31,29 @@ class RunQueueTest {
     }
   }
 
+  @Test
+  void shouldLetAResumedRunReplaceItsPartOnlyIfThatWasStoppedWhileItWaited() {
+    VirtualNetwork network = new VirtualNetwork(0);
+    RunQueue queue = new RunQueue();
+    Submit first = submission(network, "first", "alice", true);
+    Submit second = submission(network, "second", "bob", true);
+    queue.add(first, Set.of());
+    queue.add(second, Set.of());
+    assertThat(queue.add(resumed(second), Set.of())).isPresent();
+
+    queue.stop("first", "carol");
+    queue.stop("second", "carol");
+
+    assertThat(queue.add(resumed(first), Set.of())).as("a run that is still ending").isPresent();
+    assertThat(queue.add(resumed(second), Set.of())).isEmpty();
+    assertThat(queue.all()).extracting(run -> run.part().number()).containsExactly(0, 1);
+  }
+
+  private static Submit resumed(Submit before) {
+    RunDescription run = before.run().withCheckpoints(before.run().checkpoints().resumed(1, 5));
+    return new Submit(run, true, before.submitter(), before.owner(), true, List.of());
+  }
+
   private static void check(VirtualNetwork network) {
     Random random = network.random;
     RunQueue queue = new RunQueue();

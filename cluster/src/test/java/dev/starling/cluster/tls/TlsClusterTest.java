@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import akka.actor.CoordinatedShutdown;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
@@ -15,10 +18,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 @Tag("system")
 class TlsClusterTest {
@@ -69,6 +74,25 @@ class TlsClusterTest {
               "127.0.0.1:" + seed.port(), "is not signed by an authority in cluster.tls.authority");
       assertThat(whyNot(seed, other)).contains("is for [starling], this node's for [finch]");
     }
+  }
+
+  @Test
+  void shouldLogTheRemedyOnceForAPeerWithAToken() {
+    Logger logger = (Logger) LoggerFactory.getLogger(TlsSettings.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.addAppender(log);
+    try (TestMember seed = new TestMember(first).form()) {
+      Token token = Token.random();
+      assertThat(List.of(whyNot(seed, token), whyNot(seed, token)))
+          .allMatch(error -> error.contains("uses certificates"));
+    } finally {
+      logger.detachAppender(log);
+    }
+    assertThat(log.list)
+        .singleElement()
+        .asString()
+        .contains("a token instead of a certificate", "--tls DIR");
   }
 
   @Test
