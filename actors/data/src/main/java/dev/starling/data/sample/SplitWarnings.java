@@ -43,8 +43,7 @@ public final class SplitWarnings {
 
   /** Matches the name of an identifier. */
   public static final Pattern IDENTIFIER =
-      Pattern.compile(
-          "(?i:(.*[ _.-])?(id|uuid|guid)|id[ _.-].*" + "|" + PERSON + ")|.*[a-z](Id|ID)");
+      Pattern.compile("(?i:(.*[ _.-])?(id|uuid|guid)|id[ _.-].*|" + PERSON + ")|.*[a-z](Id|ID)");
 
   private SplitWarnings() {}
 

@@ -44,6 +44,7 @@ final class FileSplit {
   private static final String WEIGHTS = "sample-weights";
 
   private final SourceSpec source;
+  private final ReadingVersion reading;
   private final FileSamples files;
   private final long seed;
 
@@ -69,6 +70,7 @@ final class FileSplit {
     this.files = files;
     this.seed = seed;
     this.known = known;
+    reading = ReadingVersion.of(source);
     joined = files.joined();
   }
 
@@ -111,7 +113,7 @@ final class FileSplit {
                     .allMatch(row -> stored[row] != StratifiedHoldOut.OPEN)
             ? stored
             : parts(clients, heldBy, times, stored);
-    if (known == null && isStratified()) {
+    if (known == null && reading.has(ReadingRule.STRATIFIED_SPLIT)) {
       file = file.withCategoriesOf(row -> parts[row] == StratifiedHoldOut.TRAIN, notes);
     }
     SampleReader.OtherPart validation = other("validation");
@@ -119,12 +121,12 @@ final class FileSplit {
     testClients = select(clients, parts, StratifiedHoldOut.TEST);
     boolean isScaled = known == null && FileSamples.isScaled(source);
     DataSplit data = SampleReader.split(file, parts, known, isScaled, validation, test, notes);
-    if (validation == null && weighsValidation()) {
+    if (validation == null && reading.has(ReadingRule.WEIGHTED_VALIDATION)) {
       DataSet weighted =
           SampleWeights.ofHeldOut(data.validation(), file, parts, StratifiedHoldOut.VALIDATION);
       data = data.withHeldOut(weighted, data.test());
     }
-    if (test == null && weighsTest()) {
+    if (test == null && reading.has(ReadingRule.WEIGHTED_TEST)) {
       DataSet weighted = SampleWeights.ofHeldOut(data.test(), file, parts, StratifiedHoldOut.TEST);
       data = data.withHeldOut(data.validation(), weighted);
     }
@@ -160,8 +162,9 @@ final class FileSplit {
   private byte[] parts(
       List<String> clients, HoldOutColumn heldBy, Optional<double[]> times, byte[] stored) {
     List<String> sets = joined == null ? List.of() : file.cells(joined.setColumn());
+    int[] all = IntStream.range(0, file.size()).toArray();
     int[] free =
-        IntStream.range(0, file.size())
+        Arrays.stream(all)
             .filter(row -> sets.isEmpty() || !sets.get(row).equals(JoinedTable.TEST))
             .toArray();
     hasTestRows = free.length < file.size();
@@ -178,12 +181,7 @@ final class FileSplit {
     if (heldBy.name().isEmpty()) {
       ofFree = drawRelated(holdOut, clients, free).orElseGet(() -> draw(holdOut, clients, free));
     } else {
-      int[] ids =
-          times.isPresent()
-              ? null
-              : ids(
-                  filledCells(heldBy.name(), "--holdout-by"),
-                  IntStream.range(0, file.size()).toArray());
+      int[] ids = times.isPresent() ? null : ids(filledCells(heldBy.name(), "--holdout-by"), all);
       ofFree = drawBy(new RelatedRows.Key(heldBy, ids, times.orElse(null)), holdOut, clients, free);
       notes.add(heldBy.note(isByTime, true));
     }
@@ -212,7 +210,7 @@ final class FileSplit {
   private boolean detectsRelatedRows() {
     return FileSamples.isTable(source)
         && source.option(HOLDOUT_BY).isEmpty()
-        && ReadingVersion.of(source).has(ReadingRule.RELATED_ROWS);
+        && reading.has(ReadingRule.RELATED_ROWS);
   }
 
   /** Splits by the first column that relates rows, if the test rows are to be new in it. */
@@ -228,18 +226,15 @@ final class FileSplit {
         continue;
       }
       byte[] parts = drawBy(key, holdOut, clients, rows);
-      int[] ofClients = ids(clients, rows);
-      if (IntStream.range(0, rows.length)
+      int[] trained =
+          IntStream.range(0, rows.length)
               .filter(i -> parts[i] == StratifiedHoldOut.TRAIN)
-              .map(i -> ofClients[i])
-              .distinct()
-              .count()
-          == RowCopies.count(ofClients)) {
-        if (!isByTime && known == null) {
-          open(key.column().name());
-        }
+              .map(i -> rows[i])
+              .toArray();
+      if (RowCopies.count(ids(clients, trained)) == RowCopies.count(ids(clients, rows))) {
+        boolean isExcluded = !isByTime && known == null && tryToExclude(key.column().name());
         heldOutWarnings.add(
-            key.column().note(isByTime, known == null) + " (--holdout-by none splits at random)");
+            key.column().note(isByTime, isExcluded) + " (--holdout-by none splits at random)");
         return Optional.of(parts);
       }
       // Each client needs training rows.
@@ -247,6 +242,17 @@ final class FileSplit {
       isByTime = false;
     }
     return Optional.empty();
+  }
+
+  /** With {@code --missing drop}, a column that decides which rows there are has to stay. */
+  private boolean tryToExclude(String column) {
+    int size = file.size();
+    open(column);
+    if (file.size() == size) {
+      return true;
+    }
+    open("");
+    return false;
   }
 
   private boolean hasNewTestRows(RelatedRows related, RelatedRows.Key key, int[] free) {
@@ -282,13 +288,13 @@ final class FileSplit {
 
   /** Draws the set of each of {@code rows}, or of each group of copies if there are many. */
   private byte[] draw(StratifiedHoldOut holdOut, List<String> clients, int[] rows) {
-    if (!isStratified()) {
+    if (!reading.has(ReadingRule.STRATIFIED_SPLIT)) {
       return holdOut.random(rows.length);
     }
     int[] classes = classes(rows);
     Optional<int[]> copies =
         file.codedCells()
-            .filter(any -> ReadingVersion.of(source).has(ReadingRule.COPIES_IN_ONE_SET))
+            .filter(any -> reading.has(ReadingRule.COPIES_IN_ONE_SET))
             .filter(any -> holdOut.validates() || holdOut.tests())
             .flatMap(cells -> RowCopies.groups(cells, rows, classes));
     int[] ofClients = ids(clients, rows);
@@ -306,18 +312,6 @@ final class FileSplit {
     return clients.isEmpty() && file.schema().target().isNumber()
         ? holdOut.random(rows.length)
         : holdOut.stratified(ofClients, classes);
-  }
-
-  private boolean weighsTest() {
-    return ReadingVersion.of(source).has(ReadingRule.WEIGHTED_TEST);
-  }
-
-  private boolean weighsValidation() {
-    return ReadingVersion.of(source).has(ReadingRule.WEIGHTED_VALIDATION);
-  }
-
-  private boolean isStratified() {
-    return ReadingVersion.of(source).has(ReadingRule.STRATIFIED_SPLIT);
   }
 
   /** Numbers the values of {@code rows} from 0 in order of appearance; all 0 without cells. */
@@ -363,12 +357,12 @@ final class FileSplit {
               String weights = source.option(WEIGHTS);
 
               if (part.equals("validation")
-                  && weighsValidation()
+                  && reading.has(ReadingRule.WEIGHTED_VALIDATION)
                   && SampleWeights.areIn(other.file::hasColumn, weights)) {
                 return readWeighted(beside, schema);
               }
               if (part.equals("test")
-                  && weighsTest()
+                  && reading.has(ReadingRule.WEIGHTED_TEST)
                   && SampleWeights.areIn(other.file::hasColumn, weights)) {
                 try {
                   return readWeighted(beside, schema);
@@ -397,12 +391,12 @@ final class FileSplit {
     } else if (!trained.isEmpty() && untrained > 0) {
       all.add("clients with test rows only, which get no learner: %,d".formatted(untrained));
     }
-    if (weighsValidation()
+    if (reading.has(ReadingRule.WEIGHTED_VALIDATION)
         && data.train().weights() != null
         && data.validation().weights() == null) {
       all.add(SampleWeights.UNWEIGHTED_VALIDATION);
     }
-    if (known == null && isStratified()) {
+    if (known == null && reading.has(ReadingRule.STRATIFIED_SPLIT)) {
       all.addAll(SplitWarnings.ofClasses(data));
       all.addAll(FileSamples.isTable(source) ? SplitWarnings.ofColumns(data) : List.of());
       boolean drawsTest = source.option("test").isEmpty() && !hasTestRows;

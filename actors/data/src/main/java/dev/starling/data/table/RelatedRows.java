@@ -145,9 +145,11 @@ public final class RelatedRows {
                 areMany(
                     key.groups,
                     PERSON.matcher(key.column.name()).matches() ? MIN_PERSONS : MIN_THINGS))
-        .filter(
-            key ->
-                byName || areAlike(shuffled(), key.groups, new int[samples.size()], GROUP_RATIO));
+        .filter(key -> byName || sharesTargets(key.groups));
+  }
+
+  private boolean sharesTargets(int[] groups) {
+    return areAlike(shuffled(), groups, differences(shuffled, new int[groups.length]), GROUP_RATIO);
   }
 
   /** Equal numbers have equal targets wherever a target is a function of them. */
@@ -185,10 +187,11 @@ public final class RelatedRows {
         && (double) groups.length * groups.length >= min * squares;
   }
 
+  /** Judges by the rows that have a time, which must be the majority. */
   private boolean givesTargetAway(double[] times) {
     // Rows of one time are taken in random order, because the file may be sorted by the target.
     double[] sorted = Arrays.stream(times).sorted().toArray();
-    int[] rows = shuffled();
+    int[] rows = Arrays.stream(shuffled()).filter(row -> Double.isFinite(times[row])).toArray();
     int[] byTime =
         IntStream.range(0, rows.length)
             .mapToLong(i -> (long) Arrays.binarySearch(sorted, times[rows[i]]) << Integer.SIZE | i)
@@ -200,14 +203,16 @@ public final class RelatedRows {
             .filter(each -> each.categories() != null)
             .limit(MAX_COLUMNS)
             .map(each -> groups(each.column()));
-    return Stream.concat(Stream.of(new int[rows.length]), series)
-        .anyMatch(groups -> areAlike(byTime, groups, groups, TIME_RATIO));
+    return 2 * rows.length > times.length
+        && Stream.concat(Stream.of(new int[times.length]), series)
+            .anyMatch(groups -> areAlike(byTime, groups, differences(rows, groups), TIME_RATIO));
   }
 
-  /** Compares successive rows of {@code groups} in an order with random ones of {@code others}. */
-  private boolean areAlike(int[] order, int[] groups, int[] others, double ratio) {
+  /** Compares successive rows of {@code groups} in an order with {@code random} pairs. */
+  private boolean areAlike(
+      int[] order, int[] groups, DoubleSummaryStatistics random, double ratio) {
     DoubleSummaryStatistics near = differences(order, groups);
-    double expected = differences(shuffled(), others).getAverage() * near.getCount();
+    double expected = random.getAverage() * near.getCount();
     return near.getCount() >= MIN_PAIRS
         && (samples.schema().target().isNumber() || expected >= MIN_DIFFERENCES)
         && near.getSum() < ratio * expected;

@@ -104,6 +104,30 @@ class RelatedRowsTest {
     assertThat(open(file + "?test=" + later).setOfRow()).isSorted();
   }
 
+  @ParameterizedTest
+  @ValueSource(doubles = {-0.5, 0.5})
+  void shouldNotSplitByADateThatOnlyOneClassHas(double limit) throws IOException {
+    Path file =
+        write("c.csv", "left,x,y", i -> noise(i) > limit ? day(i) + ",1,yes" : "," + i % 2 + ",no");
+
+    assertThat(open(file.toString()).setOfRow())
+        .isEqualTo(open(file + "?holdout-by=none").setOfRow());
+  }
+
+  @Test
+  void shouldHoldOutWholePersonsIfRowsWithoutOneAreDropped() throws IOException {
+    Path file =
+        write(
+            "m.csv",
+            "patient,x,y",
+            i -> (i % PERSONS == 0 ? "" : "P" + i % PERSONS) + "," + noise(i) + "," + noise(-i));
+    DataSplit data = open(file + "?missing=drop");
+
+    assertThat(data.train().size() + data.validation().size() + data.test().size())
+        .isEqualTo(data.setOfRow().length);
+    assertThat(keepsTogether(data, PERSONS - 1)).isTrue();
+  }
+
   @Test
   void shouldTrainOnTheNewVisitsOfPersonsThatAStartModelKnows() throws IOException {
     Path file = visits("v.csv", "who", "P", 0);
