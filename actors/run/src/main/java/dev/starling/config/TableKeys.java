@@ -69,6 +69,12 @@ final class TableKeys {
     if (ModelTraits.of(settings.text(Keys.MODEL.name())).embedsColumns() && source.isTable()) {
       options.put(SourceSpec.EMBED, "yes");
     }
+    if (settings.get(Keys.DP_EPSILON) > 0
+        && source.isTable()
+        && reading.has(ReadingRule.RELATED_ROWS)) {
+      // A column that the rows select would change the model outside the privacy accounting.
+      options.replace("holdout-by", "", "none");
+    }
     options.put("by", Partitioners.clientColumn(settings.text(Keys.SPLIT.name())));
     if (settings.text(Keys.SPLIT.name()).equals("sites")
         && reading.has(ReadingRule.PART_FILES)

@@ -296,6 +296,18 @@ class ResolverTest {
         .allMatch(value -> value.toString().startsWith(line));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "privacy.epsilon=0, ''",
+    "privacy.epsilon=1, none",
+    "privacy.epsilon=1 data.holdout-by=site, site"
+  })
+  void shouldChooseNoSplitFromTheRowsUnderDifferentialPrivacy(String given, String column) {
+    RunConfig config = load("data.source=@/classes.csv data.schema=@/schema.json " + given);
+
+    assertThat(config.describe().data().source().option("holdout-by")).isEqualTo(column);
+  }
+
   @Test
   void shouldKeepEachReasonAsAComment() {
     assertThat(load("data.source=@/classes.csv").render())
