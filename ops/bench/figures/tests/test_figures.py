@@ -187,7 +187,7 @@ def test_each_link_gets_the_figures_from_its_own_notes(tmp_path):
         "  plain TCP    1 G\n    1.6 CPU seconds per GB\n")
     table = text("links", {"links": result(*measurements.read_bench(tmp_path))})
     assert "| 600 MB/s | 1.00 GB/s | 0.600 (0.500 to 0.700) | 2.50 / 1.50 | 3.10 / 12.0 ms |" in table
-    assert "certificates | 400 MB/s | 1.00 GB/s | 0.400 (0.300 to 0.500) | 4.00 / 1.60 | – |" in table
+    assert "sealed as by default | 400 MB/s | 1.00 GB/s | 0.400 (0.300 to 0.500) | 4.00 / 1.60 | – |" in table
     assert "| 100 Mbit/s | not measured |" in table
 
 
