@@ -25,6 +25,7 @@ class UnequalPartitionsTest {
   private static final long SEED = 5;
   private static final int LEARNERS = 4;
   private static final int PARAMETERS = 20;
+  private static final int SAMPLES = 50;
 
   static List<String> algorithms() {
     return AlgorithmRegistry.names();
@@ -49,9 +50,15 @@ class UnequalPartitionsTest {
             id -> id % 2 == 0 ? 1 : 0,
             PARAMETERS,
             VirtualOptions.DEFAULT)) {
-      bowls.start().runUntil(1_500);
+      bowls.start();
+      // At a constant rate the models keep moving, those of draco by about 0.02.
+      double mean = 0;
+      for (int sample = 1; sample <= SAMPLES; sample++) {
+        bowls.runUntil(750 + 750.0 * sample / SAMPLES);
+        mean += bowls.meanParameter() / SAMPLES;
+      }
 
-      assertThat(bowls.meanParameter()).as("seed %d", SEED).isCloseTo(0.9, within(0.04));
+      assertThat(mean).as("seed %d", SEED).isCloseTo(0.9, within(0.04));
     }
   }
 
