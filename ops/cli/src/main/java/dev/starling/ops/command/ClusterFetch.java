@@ -56,7 +56,10 @@ record ClusterFetch(
     StoredOutcome outcome = awaitOutcome();
     if (!force && !Owner.isSameUser(outcome.owner(), cluster.owner())) {
       cluster.leaveResults();
-      console.note("the nodes keep the results for " + outcome.owner() + "; --force deletes them");
+      console.note(
+          "fetching a copy; the nodes keep the results for "
+              + outcome.owner()
+              + ", unless you add --force");
     }
     if (!(outcome.finalEvent() instanceof RunEvent.Finished end)) {
       cluster.release(outcome.run(), List.of());
