@@ -5,6 +5,7 @@ A role is a module of this package with a class `Session`, a subclass of `BaseSe
 """
 from __future__ import annotations
 
+import contextlib
 import ctypes
 import faulthandler
 import gc
@@ -103,8 +104,15 @@ def describe(error: BaseException) -> str:
     return "".join(report.format()).rstrip()
 
 
+def remove_openmp_file() -> None:
+    """Removes the file by which LLVM's or Intel's OpenMP marks a process. Only a regular exit would remove it."""
+    with contextlib.suppress(OSError):
+        os.unlink(f"/dev/shm/__KMP_REGISTERED_LIB_{os.getpid()}_{os.getuid()}")
+
+
 def _end() -> None:
     """Ends this process and those that the user's code has started."""
+    remove_openmp_file()
     os.killpg(0, signal.SIGKILL)
 
 

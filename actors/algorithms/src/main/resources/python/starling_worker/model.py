@@ -13,7 +13,7 @@ import sys
 import warnings
 from typing import Any, Callable, Mapping
 
-from . import BaseSession, Channel, Refusal, code, texts
+from . import BaseSession, Channel, Refusal, code, remove_openmp_file, texts
 
 try:
     import torch
@@ -30,6 +30,7 @@ _ROW_FEATURE = 1  # as in Java's DatasetFile
 
 # A lane has one core.
 torch.set_num_threads(1)
+remove_openmp_file()
 # Every batch frees its activations, which malloc would return to the kernel and then fault in again.
 for _parameter, _bytes in ((-1, 1 << 30), (-3, 32 << 20)):  # M_TRIM_THRESHOLD, M_MMAP_THRESHOLD
     ctypes.CDLL(None).mallopt(_parameter, _bytes)

@@ -224,6 +224,7 @@ class TorchModelsTest {
       ProcessHandle.of(Long.parseLong(pid))
           .map(left -> left.onExit().completeOnTimeout(left, 5, TimeUnit.SECONDS).join())
           .ifPresent(left -> assertThat(left.info().commandLine()).isEmpty());
+      assertThat(Path.of("/dev/shm")).isDirectoryNotContaining("glob:**_" + pid + "_*");
     }
   }
 
