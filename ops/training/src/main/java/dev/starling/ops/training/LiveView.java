@@ -5,6 +5,8 @@ import dev.starling.measure.RunProgress;
 import dev.starling.ops.terminal.Console;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.NumberFormats;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Shows a run's progress: one line updated in place on a terminal, otherwise a new line every
@@ -16,6 +18,7 @@ final class LiveView {
   private static final double PLAIN_SHARE = 0.25;
   private static final int PLAIN_WIDTH = 200;
 
+  private final Set<String> loadingLines = new HashSet<>();
   private final Console console;
   private final ProgressLine line;
   private final boolean quiet;
@@ -84,7 +87,7 @@ final class LiveView {
   void showLoading(String text) {
     if (console.isTerminal()) {
       show(text, 0);
-    } else if (!quiet) {
+    } else if (!quiet && loadingLines.add(text)) {
       console.people().println(text);
     }
   }
