@@ -132,8 +132,12 @@ class Failing(nn.Linear):
 
 class Dying(Failing):
     def fail(self):
+        started, start = os.pipe()
         if os.fork() == 0:
+            (HERE / "child").write_text(str(os.getpid()))
+            os.write(start, b"x")
             time.sleep(600)
+        os.read(started, 1)
         os.kill(os.getpid(), signal.SIGKILL)
 
 

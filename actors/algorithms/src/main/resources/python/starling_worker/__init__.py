@@ -34,6 +34,7 @@ class Channel:
     def __init__(self) -> None:
         self._requests, self._replies = os.fdopen(os.dup(0), "rb"), os.fdopen(os.dup(1), "wb")
         self._nothing = os.open(os.devnull, os.O_RDWR)
+        self._main_thread = threading.get_ident()
         os.dup2(self._nothing, 0)
         os.dup2(2, 1)
         # A forked child that kept the pipes would hide this process's death from Java.
@@ -43,6 +44,9 @@ class Channel:
     def _drop(self) -> None:
         for pipe in (self._requests, self._replies):
             os.dup2(self._nothing, pipe.fileno())
+        # A worker that is killed cannot end its children. The kernel does, when the thread that forked them ends.
+        if threading.get_ident() == self._main_thread:
+            ctypes.CDLL(None).prctl(1, signal.SIGKILL)  # PR_SET_PDEATHSIG
 
     def _end_with_parent(self) -> None:
         """Waits in a thread of its own, because the main thread may be in the user's code for ever."""

@@ -203,11 +203,19 @@ class TorchModelsTest {
   }
 
   @Test
-  void shouldEndARunWhoseWorkerDiesAndLeavesAChild() {
+  void shouldEndTheRunAndTheChildrenOfAWorkerThatDies() throws IOException {
     Capture run = starling(training("train", "Dying", "run", "--updates 50 --learners 1"));
 
     assertThat(run.exit()).isEqualTo(ExitCode.FAILED);
     assertThat(run.err()).contains("Python worker", "exit code 137");
+    assertEnds(Files.readString(folder.resolve("child")));
+  }
+
+  private static void assertEnds(String pid) {
+    // A container's first process may never reap an orphan, whose command line is then empty.
+    ProcessHandle.of(Long.parseLong(pid))
+        .map(left -> left.onExit().completeOnTimeout(left, 5, TimeUnit.SECONDS).join())
+        .ifPresent(left -> assertThat(left.info().commandLine()).isEmpty());
   }
 
   @Test
@@ -220,10 +228,7 @@ class TorchModelsTest {
         .isEqualTo(137);
 
     for (String pid : Files.readString(folder.resolve("pids")).split(" ", -1)) {
-      // A container's first process may never reap an orphan, whose command line is then empty.
-      ProcessHandle.of(Long.parseLong(pid))
-          .map(left -> left.onExit().completeOnTimeout(left, 5, TimeUnit.SECONDS).join())
-          .ifPresent(left -> assertThat(left.info().commandLine()).isEmpty());
+      assertEnds(pid);
       assertThat(Path.of("/dev/shm")).isDirectoryNotContaining("glob:**_" + pid + "_*");
     }
   }
