@@ -55,7 +55,7 @@ class ReadmeSitesTest {
 
     for (String site : SITES) {
       try (Stream<Path> runs = Files.list(folder.resolve(site).resolve("runs"))) {
-        Path run = runs.findFirst().orElseThrow();
+        Path run = runs.filter(Files::isDirectory).findFirst().orElseThrow();
         JsonNode report = new JsonMapper().readTree(run.resolve("report.json").toFile());
         assertThat(page.spans())
             .as("seed %d", SEED)
