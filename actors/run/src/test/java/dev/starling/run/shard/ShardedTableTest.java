@@ -72,7 +72,8 @@ class ShardedTableTest {
 
   @Test
   void shouldInferTheFeaturesOfTheWholeTable() {
-    DataSchema whole = DataSources.open(folder.toString(), SEED).schema();
+    // The classes follow the day, so only the whole table would be split by it.
+    DataSchema whole = DataSources.open(folder + "?holdout-by=none", SEED).schema();
 
     assertThat(plan().schema().columns())
         .extracting(FeatureColumn::name)
