@@ -98,7 +98,7 @@ public final class TlsEngineProvider implements SSLEngineProvider {
     try {
       X509TrustManager trust =
           current instanceof TlsIdentity
-              ? new PeerFilter(current, current.trust(), refusesSubmitters)
+              ? new NodeTrustManager(current, current.trust(), refusesSubmitters)
               : current.trust();
       // A context per connection resumes no session, so every handshake validates the peer's chain.
       SSLEngine engine = current.context(protocol, trust).createSSLEngine(hostname, port);

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * @param refusesSubmitters whether their handshake fails, so that they get an error at once; a
  *     connection that is closed later looks like a silent node
  */
-record PeerFilter(TlsEndpoint own, X509TrustManager delegate, boolean refusesSubmitters)
+record NodeTrustManager(TlsEndpoint own, X509TrustManager delegate, boolean refusesSubmitters)
     implements X509TrustManager {
 
   @Override
