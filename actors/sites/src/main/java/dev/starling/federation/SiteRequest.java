@@ -207,8 +207,6 @@ public record SiteRequest(
     Map<String, String> all = new TreeMap<>();
     RunKeys.allowed().forEach(key -> all.put(key, config.text(key)));
     all.values().removeIf(String::isEmpty);
-    // Each site derives this key, and those before 0.7 refuse it.
-    all.remove(Keys.KEEP_BEST.name());
     return withDefaults(all);
   }
 

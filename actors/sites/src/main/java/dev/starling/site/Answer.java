@@ -48,7 +48,6 @@ public sealed interface Answer extends SiteMessage {
    *     budget
    * @param peers the names that the site's policy accepts as peers
    * @param minSites the least number of sites that its policy accepts
-   * @param verifies always true; a submitter of 0.7 warns of a site that does not send it
    * @param withholdsLosses whether the site would tell no validation loss; only for {@code tabular}
    */
   record Holdings(
@@ -58,7 +57,6 @@ public sealed interface Answer extends SiteMessage {
       double delta,
       List<String> peers,
       int minSites,
-      @AddedKey boolean verifies,
       @AddedKey boolean withholdsLosses)
       implements Answer {}
 
@@ -94,7 +92,6 @@ public sealed interface Answer extends SiteMessage {
    * @param warnings as in {@link Consent}, which a site that joined later never sent
    * @param sites the site's view of all who took part
    * @param statedRows {@link dev.starling.federation.SiteRequest#rowsBySite} of the run's request
-   * @param verifies as in {@link Holdings}
    * @param embeddings as in the run's request
    * @param curve one, if the run pooled validation losses and the site releases them
    */
@@ -107,7 +104,6 @@ public sealed interface Answer extends SiteMessage {
       List<String> warnings,
       List<Participation> sites,
       @AddedKey Map<String, Integer> statedRows,
-      @AddedKey boolean verifies,
       @AddedKey String embeddings,
       @AddedKey List<PooledCurve> curve)
       implements Answer {

@@ -33,8 +33,7 @@ public sealed interface Question extends SiteMessage {
 
   /**
    * Asks for the {@link Answer.Histograms}, with a request that lacks only its embeddings. Only a
-   * site that has accepted an outline of the model {@code tabular} is asked, and knows the
-   * question.
+   * site that has accepted an outline of the model {@code tabular} is asked.
    */
   record GetHistograms(SiteRequest request) implements WithRequest {}
 

@@ -173,7 +173,6 @@ final class SiteAnswers {
             ? request.siteNames().stream().filter(site.policy()::allowsPeer).toList()
             : site.policy().peers(),
         site.policy().minSites(),
-        true,
         withholdsLosses);
   }
 
@@ -316,7 +315,6 @@ final class SiteAnswers {
         warnings,
         saved.sites(),
         request.rowsBySite(),
-        true,
         request.embeddings(),
         curve);
   }

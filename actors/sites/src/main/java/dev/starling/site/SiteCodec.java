@@ -32,12 +32,11 @@ import java.util.stream.Stream;
  * space, and the record as JSON; the values of a push follow a line feed as raw bytes. Arrays of
  * floats are Base64 of big-endian float32. A reader ignores unknown keys, so a later build can add
  * an {@link AddedKey} without raising {@link #PROTOCOL}. A new kind of message or a new enum
- * constant needs a new protocol, because a reader hangs up on either, unless it goes only to sites
- * that have shown that they know it. Stateless.
+ * constant needs a new protocol, because a reader hangs up on either. Stateless.
  */
 public final class SiteCodec {
   /** Sites and submitters work together if they have the same number, whatever their versions. */
-  public static final int PROTOCOL = 1;
+  public static final int PROTOCOL = 2;
 
   /** Holds a ticket with the largest model and a schema of a megabyte. */
   public static final int MAX_MESSAGE_BYTES = 8 << 20;

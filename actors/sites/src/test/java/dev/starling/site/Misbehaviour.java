@@ -158,7 +158,6 @@ enum Misbehaviour {
         List.of(),
         view,
         Map.of(),
-        true,
         "",
         List.of());
   }

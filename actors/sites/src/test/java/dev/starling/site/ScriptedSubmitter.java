@@ -180,8 +180,7 @@ final class ScriptedSubmitter {
       SitePolicy policy = federation.site(name).policy;
       holdings.put(
           name,
-          new Answer.Holdings(
-              MemoryDisk.ROWS, "", 0, 0, policy.peers(), policy.minSites(), true, false));
+          new Answer.Holdings(MemoryDisk.ROWS, "", 0, 0, policy.peers(), policy.minSites(), false));
     }
     request = draft(survey, holdings);
     return holdings.size() >= request.quorum()

@@ -45,7 +45,7 @@ class SiteCodecTest {
   private static final String MIX =
       "{'theta':'P4AAAA==','sites':['a'],'withheld':'','modelsDiffer':false}";
 
-  /** One message of each kind in protocol 1, written by hand, with ' for ". */
+  /** One message of each kind in protocol 2, written by hand, with ' for ". */
   private static final List<String> GOLDEN =
       Stream.of(
               "GetStatus {}",
@@ -104,9 +104,8 @@ class SiteCodecTest {
               "Status {'runId':'r','stalenessTarget':1.0,'states':{'a':"
                   + extended(STATE, "'hasDiverged':true")
                   + "},'others':[],'excluded':['e']}",
-              extended(golden("Holdings"), "'verifies':true"),
               "Scores {'report':" + extended(REPORT, "'modelSha256':'x'") + ",'warnings':[]}",
-              extended(golden("Outcome"), "'statedRows':{'a':40},'verifies':true")
+              extended(golden("Outcome"), "'statedRows':{'a':40}")
                   .replace(REPORT.replace('\'', '"'), extended(REPORT, "'modelSha256':'x'")),
               extended(
                   golden("Heartbeat"),
@@ -152,8 +151,7 @@ class SiteCodecTest {
   void shouldKeepTheWireFormatOfItsProtocol() {
     String advice = "the wire format has changed: raise SiteCodec.PROTOCOL, and update these texts";
 
-    assertThat(SiteCodec.PROTOCOL).isEqualTo(1);
-    // These two reach only a site that has accepted tabular, which no earlier build does.
+    assertThat(SiteCodec.PROTOCOL).isEqualTo(2);
     Stream<String> ofTabular = Stream.of("GetHistograms", "Histograms");
     assertThat(Stream.concat(GOLDEN.stream().map(text -> text.split(" ", 2)[0]), ofTabular))
         .as(advice)

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Shows that a site with no {@code site.conf}, or with one of Starling 0.6, releases no new kind of
  * thing. Every message and answer of every site is compared with the wire format of 0.6, by its
- * kind and the whole path of each key. A site of 0.6 therefore decodes them too.
+ * kind and the whole path of each key.
  */
 class UpgradedSiteTest {
   private static final String POLICY_OF_0_6 =

@@ -28,7 +28,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocket;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
@@ -52,9 +51,6 @@ final class SiteConnection implements AutoCloseable {
 
   /** A JVM that has just started on a loaded machine takes long for its first handshake. */
   private static final int HANDSHAKE_MS = 30_000;
-
-  /** These releases have the same protocol number, but lack some of its checks and messages. */
-  private static final Pattern UNSUPPORTED_RELEASE = Pattern.compile("0\\.[4-6]\\..*");
 
   private static final int CHUNK_BYTES = 16 << 10;
   private static final byte[] GREETING =
@@ -118,7 +114,9 @@ final class SiteConnection implements AutoCloseable {
     String other =
         hello.address().isEmpty()
             ? "a command"
-            : "the site at " + RefusedException.quote(hello.address());
+            : "site %s at %s"
+                .formatted(
+                    RefusedException.quote(siteName()), RefusedException.quote(hello.address()));
     if (hello.protocol() != SiteCodec.PROTOCOL) {
       throw new MisfitException(
           "%s has Starling %s with site protocol %d, and this is Starling %s with protocol %d: upgrade the older one"
@@ -128,12 +126,6 @@ final class SiteConnection implements AutoCloseable {
                   hello.protocol(),
                   self.version(),
                   SiteCodec.PROTOCOL),
-          null);
-    }
-    if (UNSUPPORTED_RELEASE.matcher(hello.version()).matches()) {
-      throw new MisfitException(
-          "%s has Starling %s, and this is Starling %s, which needs 0.7 or later: upgrade the older one"
-              .formatted(other, RefusedException.quote(hello.version()), self.version()),
           null);
     }
     if (!hello.cluster().equals(self.cluster())) {

@@ -264,8 +264,8 @@ class SiteNodeTest {
 
   @ParameterizedTest
   @CsvSource({
-    "2, 9.0, with site protocol 2, 1.0 with protocol 1",
-    "1, 0.6.0, and this is Starling 1.0, needs 0.7 or later"
+    "3, 9.0, with site protocol 3, 1.0 with protocol 2",
+    "1, 0.7.0, with site protocol 1, 1.0 with protocol 2"
   })
   void shouldNameBothVersionsIfTheOtherSideIsTooNewOrTooOld(
       int protocol, String version, String theirs, String ours) throws IOException {
@@ -286,7 +286,7 @@ class SiteNodeTest {
 
         assertThatExceptionOfType(CompletionException.class)
             .isThrownBy(found::join)
-            .withMessageContainingAll("'" + version + "'", theirs, ours, "upgrade");
+            .withMessageContainingAll("site 'north'", "'" + version + "'", theirs, ours, "upgrade");
       }
     }
   }

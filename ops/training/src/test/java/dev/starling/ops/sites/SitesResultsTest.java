@@ -77,7 +77,6 @@ class SitesResultsTest {
               List.of(),
               view,
               Map.of(),
-              true,
               "",
               List.of());
       answers.put(site, new SitesFollower.Latest(outcome, view, 0));
