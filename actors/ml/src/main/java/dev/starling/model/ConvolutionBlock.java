@@ -1,5 +1,7 @@
 package dev.starling.model;
 
+import static dev.starling.model.Convolution.KERNEL;
+
 import dev.starling.params.Kernels;
 import dev.starling.params.MatrixView;
 import dev.starling.params.ParameterVector;
@@ -7,112 +9,121 @@ import java.util.Arrays;
 import org.agrona.CloseHelper;
 
 /**
- * A 5 × 5 convolution with stride 1, then ReLU and 2 × 2 max pooling, on square images.
+ * Computes a {@link Convolution} with its ReLU and max pooling.
  *
- * <p>The convolution is a matrix product with the unfolded images U (im2col; Chellapilla, Puri and
- * Simard 2006), which has one row per window:
+ * <p>The forward pass is a matrix product Z = F·Uᵀ with the unfolded images U (im2col; Chellapilla,
+ * Puri and Simard 2006). U has one row per pool: the patch of 6 × 6 pixels that the pool's four
+ * windows cover. F has each filter four times, padded with zeros to each corner of a patch. That
+ * takes 1.44 times the multiplications of a row per window, but only 0.36 times the copying, which
+ * costs more. Only a few images are unfolded at a time, which keeps U in the CPU cache.
  *
- * <pre>  Z = U·Wᵀ      ∇W = Δᵀ·U      ∇U = Δ·W</pre>
+ * <p>The backward pass is sparse: it visits only the maximum of each pool, and only if that is
+ * positive, which leaves about one window in eight.
  *
  * <p>Inputs and outputs are channels-first. Inside, images are channels-last, so that each line of
- * a window is one contiguous copy. Only a few images are unfolded at a time, which keeps U in the
- * CPU cache; the backward pass unfolds them again.
- *
- * <p>The slice of θ holds b, then W as maps × channels × 5 × 5, as in DL4J. All buffers are
- * allocated once. Used by one thread at a time.
+ * a patch is contiguous. All buffers are allocated once. Used by one thread at a time.
  */
 final class ConvolutionBlock implements AutoCloseable {
-  private static final int KERNEL = 5;
-  private static final int PLACES = KERNEL * KERNEL;
+  private static final int PATCH = KERNEL + 1;
+  private static final int CORNERS = 4;
 
-  /** Rows of U per product: enough to pay for BLAS's packing of W. */
-  private static final int WINDOWS_PER_PRODUCT = 256;
+  /** Rows of U per product: enough to pay for BLAS's packing of F. */
+  private static final int PATCHES_PER_PRODUCT = 200;
 
+  private final Convolution shape;
   private final int channels;
-  private final int side;
   private final int maps;
-  private final int margin;
-  private final int paddedSide;
-  private final int convolvedSide;
-  private final int pooledSide;
-  private final int windows;
-  private final int windowLength;
+  private final int firstParameter;
+  private final int patchLength;
   private final int imagesPerProduct;
-  private final int firstBias;
 
-  private final ParameterVector weights;
-  private final ParameterVector weightGradient;
+  /** Distance between two lines of {@link #padded}. */
+  private final int stride;
+
+  /** For each pool, the index of its patch in {@link #padded}. */
+  private final int[] origins;
+
+  /** For each pool, 1 if it has a right column plus 2 if it has a lower row: 3 but at an edge. */
+  private final int[] lastCorners;
+
+  /** For each weight of a filter in θ, its index in a patch when it is in the upper left corner. */
+  private final int[] places;
+
+  /** For each output of the batch, the corner that has the pool's maximum. */
+  private final byte[] winners;
+
+  /** The rows of F, by map and then by corner. Java 17 vectorizes loops only over whole arrays. */
+  private final float[][] filters;
+
+  private final float[][] filterGradients;
+  private final ParameterVector filterMatrix;
   private final ParameterVector unfolded;
   private final ParameterVector products;
-  private final ParameterVector paddedDerivatives;
   private final ParameterVector activated;
 
-  /** For each output of the batch, the index in its image's Z of the pool's maximum. */
-  private final int[] winners;
-
-  private final float[] bias;
-  private final float[] filter;
-  private final float[] reordered;
+  private final float[] parameters;
   private final float[] image;
   private final float[] padded;
-  private final float[] greyRow;
+  private final float[] byPadded;
+  private final float[] patches;
+  private final float[] patch;
+  private final float[] byPatch;
   private final float[] sums;
   private final float[] pooled;
   private final float[] deltas;
+  private final int[] activeIndices;
+  private final float[] activeDeltas;
   private final MatrixView left = new MatrixView();
   private final MatrixView right = new MatrixView();
   private final MatrixView result = new MatrixView();
 
   /**
-   * @param side height and width of the input
-   * @param isPadded whether convolution and pooling use "same" padding, or none
    * @param firstParameter offset of this block's slice in θ
    * @param maxRows maximum batch size
    */
-  ConvolutionBlock(
-      int channels, int side, int maps, boolean isPadded, int firstParameter, int maxRows) {
-    this.channels = channels;
-    this.side = side;
-    this.maps = maps;
-    firstBias = firstParameter;
-    margin = isPadded ? KERNEL / 2 : 0;
-    paddedSide = side + 2 * margin;
-    convolvedSide = paddedSide - KERNEL + 1;
-    pooledSide = pooledSide(side, isPadded);
-    windows = convolvedSide * convolvedSide;
-    windowLength = PLACES * channels;
-    imagesPerProduct = Math.max(1, WINDOWS_PER_PRODUCT / windows);
-    winners = new int[Math.multiplyExact(maxRows, outputs())];
-    bias = new float[maps];
-    filter = new float[windowLength];
-    reordered = new float[windowLength];
-    image = new float[channels * side * side];
-    padded = new float[channels * paddedSide * paddedSide];
-    greyRow = new float[convolvedSide * PLACES];
-    sums = new float[windows * maps];
-    pooled = new float[outputs()];
-    deltas = new float[outputs()];
-    weights = ParameterVector.allocate(maps * windowLength);
-    weightGradient = ParameterVector.allocate(maps * windowLength);
-    unfolded =
-        ParameterVector.allocate(Math.multiplyExact(imagesPerProduct * windows, windowLength));
-    products = ParameterVector.allocate(imagesPerProduct * sums.length);
-    paddedDerivatives = ParameterVector.allocate(padded.length);
+  ConvolutionBlock(Convolution shape, int firstParameter, int maxRows) {
+    this.shape = shape;
+    this.firstParameter = firstParameter;
+    channels = shape.channels();
+    maps = shape.maps();
+    patchLength = PATCH * PATCH * channels;
+    // One more line and column, for the patches of pools that reach over the edge.
+    stride = (shape.convolved(shape.width()) + KERNEL) * channels;
+    padded = new float[(shape.convolved(shape.height()) + KERNEL) * stride];
+    byPadded = new float[padded.length];
+    int across = shape.pooled(shape.width());
+    int pools = shape.outputs() / maps;
+    origins = new int[pools];
+    lastCorners = new int[pools];
+    for (int pool = 0; pool < pools; pool++) {
+      int y = pool / across * 2;
+      int x = pool % across * 2;
+      origins[pool] = y * stride + x * channels;
+      lastCorners[pool] =
+          (x + 1 < shape.convolved(shape.width()) ? 1 : 0)
+              + (y + 1 < shape.convolved(shape.height()) ? 2 : 0);
+    }
+    places = new int[shape.fanIn()];
+    Arrays.setAll(
+        places, i -> (i / KERNEL % KERNEL * PATCH + i % KERNEL) * channels + i / (KERNEL * KERNEL));
+    imagesPerProduct = Math.min(maxRows, Math.max(1, PATCHES_PER_PRODUCT / pools));
+    winners = new byte[Math.multiplyExact(maxRows, shape.outputs())];
+    filters = new float[CORNERS * maps][patchLength];
+    filterGradients = new float[CORNERS * maps][patchLength];
+    parameters = new float[shape.parameters()];
+    image = new float[shape.inputs()];
+    patches = new float[Math.multiplyExact(pools, patchLength)];
+    patch = new float[patchLength];
+    byPatch = new float[patchLength];
+    sums = new float[imagesPerProduct * CORNERS * shape.outputs()];
+    pooled = new float[shape.outputs()];
+    deltas = new float[shape.outputs()];
+    activeIndices = new int[Math.max(pools, maps)];
+    activeDeltas = new float[activeIndices.length];
+    filterMatrix = ParameterVector.allocate(filters.length * patchLength);
+    unfolded = ParameterVector.allocate(imagesPerProduct * patches.length);
+    products = ParameterVector.allocate(sums.length);
     activated = ParameterVector.allocate(winners.length);
-  }
-
-  /** Returns the height and width of the output for an input of {@code side}. */
-  static int pooledSide(int side, boolean isPadded) {
-    return isPadded ? (side + 1) / 2 : (side - KERNEL + 1) / 2;
-  }
-
-  static int parameters(int channels, int maps) {
-    return maps * (1 + PLACES * channels);
-  }
-
-  /** Returns the number of outputs per image. */
-  int outputs() {
-    return maps * pooledSide * pooledSide;
   }
 
   /** Returns the outputs of {@link #forward}, rows × outputs. */
@@ -121,17 +132,31 @@ final class ConvolutionBlock implements AutoCloseable {
   }
 
   void forward(ParameterVector theta, ParameterVector input, int rows) {
-    readParameters(theta);
+    theta.copyTo(firstParameter, parameters, 0, parameters.length);
+    for (int filter = 0; filter < filters.length; filter++) {
+      readFilter(filter);
+    }
     for (int first = 0; first < rows; first += imagesPerProduct) {
       int images = Math.min(imagesPerProduct, rows - first);
-      unfold(input, first, images);
-      Kernels.multiplyTransposedRight(
-          left.wrap(unfolded, 0, images * windows, windowLength),
-          right.wrap(weights, 0, maps, windowLength),
-          result.wrap(products, 0, images * windows, maps));
       for (int i = 0; i < images; i++) {
-        products.copyTo(i * sums.length, sums, 0, sums.length);
-        pool(first + i);
+        readImage(input, first + i);
+        for (int pool = 0; pool < origins.length; pool++) {
+          copyPatch(pool, patches, pool * patchLength);
+        }
+        unfolded.copyFrom(i * patches.length, patches, 0, patches.length);
+      }
+      int columns = images * origins.length;
+      Kernels.multiplyTransposedRight(
+          left.wrap(filterMatrix, 0, filters.length, patchLength),
+          right.wrap(unfolded, 0, columns, patchLength),
+          result.wrap(products, 0, filters.length, columns));
+      products.copyTo(0, sums, 0, filters.length * columns);
+      for (int i = 0; i < images; i++) {
+        for (int map = 0; map < maps; map++) {
+          pool(first + i, map, map * CORNERS * columns + i * origins.length, columns);
+        }
+        applyRelu(pooled);
+        activated.copyFrom((first + i) * pooled.length, pooled, 0, pooled.length);
       }
     }
   }
@@ -148,200 +173,199 @@ final class ConvolutionBlock implements AutoCloseable {
       ParameterVector byOutputs,
       ParameterVector gradient,
       ParameterVector byInputs) {
-    Arrays.fill(bias, 0);
-    weightGradient.fill(0);
-    for (int first = 0; first < rows; first += imagesPerProduct) {
-      int images = Math.min(imagesPerProduct, rows - first);
-      for (int i = 0; i < images; i++) {
-        unpool(byOutputs, first + i);
-        products.copyFrom(i * sums.length, sums, 0, sums.length);
-      }
-      unfold(input, first, images);
-      left.wrap(products, 0, images * windows, maps);
-      Kernels.addTransposedLeft(
-          left,
-          right.wrap(unfolded, 0, images * windows, windowLength),
-          result.wrap(weightGradient, 0, maps, windowLength));
-      if (byInputs != null) {
-        Kernels.multiply(
-            left,
-            right.wrap(weights, 0, maps, windowLength),
-            result.wrap(unfolded, 0, images * windows, windowLength));
-        fold(byInputs, first, images);
+    Arrays.fill(parameters, 0);
+    for (int row = 0; row < rows; row++) {
+      readImage(input, row);
+      byOutputs.copyTo(row * deltas.length, deltas, 0, deltas.length);
+      activated.copyTo(row * pooled.length, pooled, 0, pooled.length);
+      multiplyByReluSlopes(deltas, pooled);
+      if (byInputs == null) {
+        for (int map = 0; map < maps; map++) {
+          addWindows(row, map);
+        }
+      } else {
+        Arrays.fill(byPadded, 0);
+        for (int pool = 0; pool < origins.length; pool++) {
+          backwardThroughPatch(row, pool);
+        }
+        writeImage(byInputs, row);
       }
     }
-    writeGradient(gradient);
+    for (int filter = 0; filter < filters.length; filter++) {
+      takeFilterGradient(filter);
+    }
+    gradient.copyFrom(firstParameter, parameters, 0, parameters.length);
   }
 
   @Override
   public void close() {
-    CloseHelper.closeAll(weights, weightGradient, unfolded, products, paddedDerivatives, activated);
+    CloseHelper.closeAll(filterMatrix, unfolded, products, activated);
   }
 
-  private void readParameters(ParameterVector theta) {
-    theta.copyTo(firstBias, bias, 0, maps);
-    for (int map = 0; map < maps; map++) {
-      theta.copyTo(firstBias + maps + map * windowLength, filter, 0, windowLength);
-      transpose(filter, channels, PLACES, reordered);
-      weights.copyFrom(map * windowLength, reordered, 0, windowLength);
+  private void readFilter(int filter) {
+    int from = maps + filter / CORNERS * places.length;
+    int corner = offset(filter % CORNERS, PATCH * channels);
+    for (int i = 0; i < places.length; i++) {
+      filters[filter][corner + places[i]] = parameters[from + i];
     }
+    filterMatrix.copyFrom(filter * patchLength, filters[filter], 0, patchLength);
   }
 
-  private void writeGradient(ParameterVector gradient) {
-    gradient.copyFrom(firstBias, bias, 0, maps);
-    for (int map = 0; map < maps; map++) {
-      weightGradient.copyTo(map * windowLength, reordered, 0, windowLength);
-      transpose(reordered, PLACES, channels, filter);
-      gradient.copyFrom(firstBias + maps + map * windowLength, filter, 0, windowLength);
+  private void takeFilterGradient(int filter) {
+    int to = maps + filter / CORNERS * places.length;
+    int corner = offset(filter % CORNERS, PATCH * channels);
+    for (int i = 0; i < places.length; i++) {
+      parameters[to + i] += filterGradients[filter][corner + places[i]];
     }
+    Arrays.fill(filterGradients[filter], 0);
   }
 
-  private static void transpose(float[] source, int rows, int columns, float[] target) {
-    for (int row = 0; row < rows; row++) {
-      for (int column = 0; column < columns; column++) {
-        target[column * rows + row] = source[row * columns + column];
+  /** Returns the distance of a corner's window from the start of its patch. */
+  private int offset(int corner, int lineLength) {
+    return (corner >> 1) * lineLength + (corner & 1) * channels;
+  }
+
+  private void readImage(ParameterVector input, int row) {
+    input.copyTo(row * image.length, image, 0, image.length);
+    for (int line = 0, width = shape.width(); line * width < image.length; line++) {
+      for (int x = 0, to = paddedLine(line); x < width; x++) {
+        padded[to + x * channels] = image[line * width + x];
       }
     }
   }
 
-  /** Fills U from {@code images} rows of the input, starting at row {@code first}. */
-  private void unfold(ParameterVector input, int first, int images) {
-    for (int i = 0; i < images; i++) {
-      input.copyTo((first + i) * image.length, image, 0, image.length);
-      toChannelsLast();
-      for (int y = 0; y < convolvedSide; y++) {
-        int at = (i * convolvedSide + y) * convolvedSide * windowLength;
-        if (channels == 1) {
-          unfoldGreyRow(y, at);
-        } else {
-          unfoldRow(y, at);
-        }
+  private void writeImage(ParameterVector byInputs, int row) {
+    for (int line = 0, width = shape.width(); line * width < image.length; line++) {
+      for (int x = 0, from = paddedLine(line); x < width; x++) {
+        image[line * width + x] = byPadded[from + x * channels];
+      }
+    }
+    byInputs.copyFrom(row * image.length, image, 0, image.length);
+  }
+
+  /** Returns where a line of the channels-first image starts in the padded one. */
+  private int paddedLine(int line) {
+    int y = line % shape.height() + shape.padding();
+    return y * stride + shape.padding() * channels + line / shape.height();
+  }
+
+  private void copyPatch(int pool, float[] target, int at) {
+    int from = origins[pool];
+    for (int down = 0; down < PATCH; down++, from += stride) {
+      if (channels == 1) {
+        // With a constant length, the compiler replaces the call by six moves.
+        System.arraycopy(padded, from, target, at + down * PATCH, PATCH);
+      } else {
+        System.arraycopy(padded, from, target, at + down * PATCH * channels, PATCH * channels);
       }
     }
   }
 
-  private void unfoldRow(int y, int offset) {
-    int line = KERNEL * channels;
-    for (int x = 0; x < convolvedSide; x++) {
-      for (int down = 0; down < KERNEL; down++) {
-        unfolded.copyFrom(
-            offset + x * windowLength + down * line, padded, pixel(y + down, x), line);
+  /**
+   * Pools one map of one image. Bias and ReLU are monotonic, so they can follow.
+   *
+   * @param start the index in Z of the first pool's first corner
+   * @param columns of Z, which is the distance between corners
+   */
+  private void pool(int row, int map, int start, int columns) {
+    int output = map * origins.length;
+    int firstWinner = row * pooled.length + output;
+    float bias = parameters[map];
+    for (int pool = 0; pool < lastCorners.length; pool++) {
+      int at = start + pool;
+      int top = isLess(at, at + columns) & lastCorners[pool] & 1;
+      int bottom = 2 + (isLess(at + 2 * columns, at + 3 * columns) & lastCorners[pool] & 1);
+      int isLower = isLess(at + top * columns, at + bottom * columns) & -(lastCorners[pool] >> 1);
+      int winner = top + ((bottom - top) & isLower);
+      winners[firstWinner + pool] = (byte) winner;
+      pooled[output + pool] = sums[at + winner * columns] + bias;
+    }
+  }
+
+  /** Returns −1 if the first sum is less, or else 0. A branch would often be mispredicted. */
+  private int isLess(int first, int second) {
+    return Float.floatToRawIntBits(sums[first] - sums[second]) >> 31;
+  }
+
+  /** Returns 0 for ±0, or else 1, without a branch. */
+  private static int countIfNonzero(float value) {
+    return -(Float.floatToRawIntBits(value) & Integer.MAX_VALUE) >>> 31;
+  }
+
+  /**
+   * Adds one image's part of a map's gradient straight from the image. The patches of a first layer
+   * are too short for vector instructions.
+   */
+  private void addWindows(int row, int map) {
+    int output = map * origins.length;
+    int firstWinner = row * pooled.length + output;
+    int active = 0;
+    float sum = 0;
+    for (int pool = 0; pool < origins.length; pool++) {
+      float delta = deltas[output + pool];
+      activeIndices[active] = origins[pool] + offset(winners[firstWinner + pool], stride);
+      activeDeltas[active] = delta;
+      active += countIfNonzero(delta);
+      sum += delta;
+    }
+    parameters[map] += sum;
+    for (int down = 0; down < KERNEL; down++) {
+      for (int x = 0; x < KERNEL * channels; x += KERNEL) {
+        addFive(
+            active, down * stride + x, filterGradients[map * CORNERS], down * PATCH * channels + x);
       }
     }
   }
 
-  /** Gathers the windows in an array, because a bulk copy of five values is mostly overhead. */
-  private void unfoldGreyRow(int y, int offset) {
-    for (int x = 0; x < convolvedSide; x++) {
-      for (int down = 0; down < KERNEL; down++) {
-        int from = (y + down) * paddedSide + x;
-        for (int across = 0; across < KERNEL; across++) {
-          greyRow[x * PLACES + down * KERNEL + across] = padded[from + across];
-        }
-      }
+  /** Adds five adjacent values of each active window, times its delta, with sums in registers. */
+  private void addFive(int active, int inWindow, float[] target, int at) {
+    float a = 0;
+    float b = 0;
+    float c = 0;
+    float d = 0;
+    float e = 0;
+    for (int i = 0; i < active; i++) {
+      int from = activeIndices[i] + inWindow;
+      float delta = activeDeltas[i];
+      a += delta * padded[from];
+      b += delta * padded[from + 1];
+      c += delta * padded[from + 2];
+      d += delta * padded[from + 3];
+      e += delta * padded[from + 4];
     }
-    unfolded.copyFrom(offset, greyRow, 0, greyRow.length);
+    target[at] += a;
+    target[at + 1] += b;
+    target[at + 2] += c;
+    target[at + 3] += d;
+    target[at + 4] += e;
   }
 
-  /** Computes col2im: each pixel's derivative is the sum over the windows that contain it. */
-  private void fold(ParameterVector byInputs, int first, int images) {
-    int line = KERNEL * channels;
-    int at = 0;
-    for (int row = first; row < first + images; row++) {
-      paddedDerivatives.fill(0);
-      for (int y = 0; y < convolvedSide; y++) {
-        for (int x = 0; x < convolvedSide; x++) {
-          for (int down = 0; down < KERNEL; down++, at += line) {
-            Kernels.add(unfolded, at, paddedDerivatives, pixel(y + down, x), line);
-          }
-        }
-      }
-      paddedDerivatives.copyTo(0, padded, 0, padded.length);
-      toChannelsFirst();
-      byInputs.copyFrom(row * image.length, image, 0, image.length);
+  /** Adds one pool's part of the gradients of all maps, and of the image (col2im). */
+  private void backwardThroughPatch(int row, int pool) {
+    int active = 0;
+    for (int map = 0, output = pool; map < maps; map++, output += origins.length) {
+      activeIndices[active] = map * CORNERS + winners[row * pooled.length + output];
+      activeDeltas[active] = deltas[output];
+      active += countIfNonzero(deltas[output]);
+      parameters[map] += deltas[output];
     }
-  }
-
-  private void toChannelsLast() {
-    if (margin > 0) {
-      Arrays.fill(padded, 0);
+    copyPatch(pool, patch, 0);
+    Arrays.fill(byPatch, 0);
+    for (int i = 0; i < active; i++) {
+      addMultiple(activeDeltas[i], patch, filterGradients[activeIndices[i]]);
+      addMultiple(activeDeltas[i], filters[activeIndices[i]], byPatch);
     }
-    for (int y = 0; y < side; y++) {
-      for (int channel = 0; channel < channels; channel++) {
-        int from = (channel * side + y) * side;
-        int to = pixel(y + margin, margin) + channel;
-        for (int x = 0; x < side; x++) {
-          padded[to + x * channels] = image[from + x];
-        }
-      }
-    }
-  }
-
-  private void toChannelsFirst() {
-    for (int y = 0; y < side; y++) {
-      for (int channel = 0; channel < channels; channel++) {
-        int to = (channel * side + y) * side;
-        int from = pixel(y + margin, margin) + channel;
-        for (int x = 0; x < side; x++) {
-          image[to + x] = padded[from + x * channels];
-        }
+    int line = PATCH * channels;
+    for (int down = 0; down < PATCH; down++) {
+      for (int i = 0, to = origins[pool] + down * stride; i < line; i++) {
+        byPadded[to + i] += byPatch[down * line + i];
       }
     }
   }
 
-  /** Returns the index of a pixel's first channel in the padded image. */
-  private int pixel(int y, int x) {
-    return (y * paddedSide + x) * channels;
-  }
-
-  /** Pools one image's Z. Bias and ReLU are monotonic, so they can follow, on a quarter of it. */
-  private void pool(int row) {
-    int area = pooledSide * pooledSide;
-    for (int y = 0; y < pooledSide; y++) {
-      for (int x = 0; x < pooledSide; x++) {
-        // At a padded edge, the pool repeats its last row or column.
-        int across = 2 * x + 1 < convolvedSide ? maps : 0;
-        int down = 2 * y + 1 < convolvedSide ? convolvedSide * maps : 0;
-        int corner = 2 * (y * convolvedSide + x) * maps;
-        poolMaps(corner, across, down, y * pooledSide + x, area, row * pooled.length);
-      }
-    }
-    applyRelu(pooled);
-    activated.copyFrom(row * pooled.length, pooled, 0, pooled.length);
-  }
-
-  private void poolMaps(int corner, int across, int down, int place, int area, int firstWinner) {
-    for (int map = 0; map < maps; map++) {
-      int top = larger(corner + map, across);
-      int bottom = larger(corner + map + down, across);
-      int winner = larger(top, bottom - top);
-      winners[firstWinner + map * area + place] = winner;
-      pooled[map * area + place] = sums[winner] + bias[map];
-    }
-  }
-
-  /** Returns whichever of two indices holds the larger sum, and the first for a tie. */
-  private int larger(int index, int distance) {
-    // Select by the sign bit: a branch would be mispredicted every other time.
-    int isLess = Float.floatToRawIntBits(sums[index] - sums[index + distance]) >> 31;
-    return index + (distance & isLess);
-  }
-
-  /** Fills one image's Δ, which is 0 except at the pools' maxima, and adds to the bias gradient. */
-  private void unpool(ParameterVector byOutputs, int row) {
-    int first = row * pooled.length;
-    byOutputs.copyTo(first, deltas, 0, deltas.length);
-    activated.copyTo(first, pooled, 0, pooled.length);
-    multiplyByReluSlopes(deltas, pooled);
-    Arrays.fill(sums, 0);
-    int area = pooledSide * pooledSide;
-    for (int map = 0; map < maps; map++) {
-      float sum = 0;
-      for (int at = map * area; at < (map + 1) * area; at++) {
-        sums[winners[first + at]] = deltas[at];
-        sum += deltas[at];
-      }
-      bias[map] += sum;
+  private static void addMultiple(float factor, float[] values, float[] target) {
+    for (int i = 0; i < target.length; i++) {
+      target[i] += factor * values[i];
     }
   }
 

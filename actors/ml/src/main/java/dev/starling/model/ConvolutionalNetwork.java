@@ -3,22 +3,25 @@ package dev.starling.model;
 import dev.starling.data.HeapFullException;
 import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
+import dev.starling.random.RandomStream;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.agrona.CloseHelper;
 
 /**
- * The arithmetic of LeNet: two {@link ConvolutionBlock}s, a dense ReLU layer and a softmax output.
- * θ has DL4J's layout, in which a dense layer's W is outputs × inputs. Initialization is left to
- * the subclass. Used by one thread at a time.
+ * The arithmetic of the LeNets: two {@link ConvolutionBlock}s, dense ReLU layers and a softmax
+ * output. θ has DL4J's layout, in which a dense layer's W is outputs × inputs. Used by one thread
+ * at a time.
  */
-public abstract class ConvolutionalNetwork implements Model {
-  private final int features;
+public class ConvolutionalNetwork implements Model {
+  private final Shape shape;
   private final int maxBatch;
   private final int parameters;
-  private final List<LayerRange> layerRanges;
   private final ConvolutionBlock first;
   private final ConvolutionBlock second;
-  private final Dense hidden;
+  private final Dense[] dense;
   private final Dense last;
   private final ParameterVector byFirst;
   private final ParameterVector bySecond;
@@ -26,48 +29,39 @@ public abstract class ConvolutionalNetwork implements Model {
   /**
    * The sizes of a network.
    *
-   * @param side height and width of an image
-   * @param isPadded whether convolutions and pooling use "same" padding, or none
-   * @param hidden width of the dense layer
+   * @param hidden widths of the dense ReLU layers
    */
-  public record Shape(
-      int channels, int side, boolean isPadded, int firstMaps, int secondMaps, int hidden) {}
+  public record Shape(Convolution first, Convolution second, List<Integer> hidden) {
+    /** Returns the dense layers in their order in θ. Their W is transposed. */
+    public List<Layer> layers(int classes) {
+      List<Layer> layers = new ArrayList<>();
+      int inputs = second.outputs();
+      int at = first.parameters() + second.parameters();
+      for (int i = 0; i <= hidden.size(); i++) {
+        int outputs = i < hidden.size() ? hidden.get(i) : classes;
+        int end = Network.requireFewEnough(at + Dense.parameters(inputs, outputs));
+        Layer.End activation = i < hidden.size() ? Layer.End.RELU : Layer.End.SOFTMAX;
+        layers.add(new Layer(inputs, outputs, activation, at, end - outputs));
+        inputs = outputs;
+        at = end;
+      }
+      return layers;
+    }
+  }
 
   protected ConvolutionalNetwork(Shape shape, int classes, int maxBatch) {
+    this.shape = shape;
     this.maxBatch = maxBatch;
-    features = shape.channels() * shape.side() * shape.side();
-    int middleSide = ConvolutionBlock.pooledSide(shape.side(), shape.isPadded());
-    long lastSide = ConvolutionBlock.pooledSide(middleSide, shape.isPadded());
-    long flattened = shape.secondMaps() * lastSide * lastSide;
-    int secondStart = ConvolutionBlock.parameters(shape.channels(), shape.firstMaps());
-    int hiddenStart =
-        secondStart + ConvolutionBlock.parameters(shape.firstMaps(), shape.secondMaps());
-    long lastStart = hiddenStart + (flattened + 1) * shape.hidden();
-    parameters = Network.requireFewEnough(lastStart + Dense.parameters(shape.hidden(), classes));
-    layerRanges =
-        LayerRange.consecutive(
-            secondStart,
-            hiddenStart - secondStart,
-            lastStart - hiddenStart,
-            parameters - lastStart);
-    long units = (long) shape.firstMaps() * middleSide * middleSide + flattened + classes;
+    List<Layer> layers = shape.layers(classes);
+    parameters = layers.get(layers.size() - 1).biases() + classes;
+    long units = (long) shape.first().outputs() + shape.second().outputs() + classes;
     HeapFullException.requireArrays(
         units * maxBatch * Float.BYTES,
         () -> "the model has %,d units, and a batch of %,d samples".formatted(units, maxBatch));
-    first =
-        new ConvolutionBlock(
-            shape.channels(), shape.side(), shape.firstMaps(), shape.isPadded(), 0, maxBatch);
-    second =
-        new ConvolutionBlock(
-            shape.firstMaps(),
-            middleSide,
-            shape.secondMaps(),
-            shape.isPadded(),
-            secondStart,
-            maxBatch);
-    hidden =
-        Dense.transposed(second.outputs(), shape.hidden(), Activation.RELU, hiddenStart, maxBatch);
-    last = Dense.transposed(shape.hidden(), classes, Activation.LINEAR, (int) lastStart, maxBatch);
+    first = new ConvolutionBlock(shape.first(), 0, maxBatch);
+    second = new ConvolutionBlock(shape.second(), shape.first().parameters(), maxBatch);
+    dense = layers.stream().map(layer -> Dense.transposed(layer, maxBatch)).toArray(Dense[]::new);
+    last = dense[dense.length - 1];
     byFirst = ParameterVector.allocate(first.activated().length());
     bySecond = ParameterVector.allocate(second.activated().length());
   }
@@ -79,7 +73,11 @@ public abstract class ConvolutionalNetwork implements Model {
 
   @Override
   public List<LayerRange> layerRanges() {
-    return layerRanges;
+    return LayerRange.consecutive(
+        LongStream.concat(
+                LongStream.of(shape.first().parameters(), shape.second().parameters()),
+                IntStream.range(0, dense.length).mapToLong(i -> dense[i].parameterCount()))
+            .toArray());
   }
 
   @Override
@@ -92,16 +90,31 @@ public abstract class ConvolutionalNetwork implements Model {
     return true;
   }
 
+  /** Draws weights and biases uniformly within ±1/√(fan-in), as PyTorch does. */
+  @Override
+  public void initialise(ParameterVector theta, RandomStream random) {
+    int at = 0;
+    List<LayerRange> layers = layerRanges();
+    for (int i = 0; i < layers.size(); i++) {
+      int fanIn = i < 2 ? (i == 0 ? shape.first() : shape.second()).fanIn() : dense[i - 2].inputs();
+      for (int end = at + layers.get(i).length(); at < end; at++) {
+        theta.set(at, (float) ((2 * random.nextDouble() - 1) / StrictMath.sqrt(fanIn)));
+      }
+    }
+  }
+
   @Override
   public double lossAndGradient(ParameterVector theta, Batch batch, ParameterVector gradient) {
     Network.requireLength("the gradient", gradient, parameters);
     forward(theta, batch);
     int rows = batch.rows();
     double mean = Loss.SOFTMAX.lossAndDeltas(last.values(), last.outputs(), batch, last.deltas());
-    last.gradient(hidden.activated(), rows, gradient);
-    last.propagate(theta, rows, hidden);
-    hidden.gradient(second.activated(), rows, gradient);
-    hidden.propagateTo(theta, rows, bySecond);
+    for (int i = dense.length - 1; i > 0; i--) {
+      dense[i].gradient(dense[i - 1].activated(), rows, gradient);
+      dense[i].propagate(theta, rows, dense[i - 1]);
+    }
+    dense[0].gradient(second.activated(), rows, gradient);
+    dense[0].propagateTo(theta, rows, bySecond);
     second.backward(first.activated(), rows, bySecond, gradient, byFirst);
     first.backward(batch.features(), rows, byFirst, gradient, null);
     return mean;
@@ -116,15 +129,19 @@ public abstract class ConvolutionalNetwork implements Model {
 
   @Override
   public void close() {
-    CloseHelper.closeAll(first, second, hidden, last, byFirst, bySecond);
+    CloseHelper.closeAll(first, second, byFirst, bySecond);
+    CloseHelper.closeAll(dense);
   }
 
   private void forward(ParameterVector theta, Batch batch) {
     Network.requireLength("θ", theta, parameters);
-    Network.requireFit(batch, features, maxBatch);
+    Network.requireFit(batch, shape.first().inputs(), maxBatch);
     first.forward(theta, batch.features(), batch.rows());
     second.forward(theta, first.activated(), batch.rows());
-    hidden.forward(theta, second.activated(), batch.rows());
-    last.forward(theta, hidden.activated(), batch.rows());
+    ParameterVector input = second.activated();
+    for (Dense layer : dense) {
+      layer.forward(theta, input, batch.rows());
+      input = layer.activated();
+    }
   }
 }

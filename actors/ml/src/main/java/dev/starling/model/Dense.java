@@ -76,10 +76,11 @@ final class Dense implements AutoCloseable {
     sparse = new SparseProducts(firstWeight, outputs);
   }
 
-  /** Returns a layer whose W is outputs × inputs, as in DL4J. It cannot be a first layer. */
-  static Dense transposed(
-      int inputs, int outputs, Activation activation, int firstParameter, int maxRows) {
-    return new Dense(inputs, outputs, activation, 0, firstParameter, maxRows, true);
+  /** Returns a ReLU or output layer whose W is outputs × inputs. It cannot be a first layer. */
+  static Dense transposed(Layer layer, int maxRows) {
+    Activation activation = layer.end() == Layer.End.RELU ? Activation.RELU : Activation.LINEAR;
+    return new Dense(
+        layer.inputs(), layer.outputs(), activation, 0, layer.weights(), maxRows, true);
   }
 
   /**

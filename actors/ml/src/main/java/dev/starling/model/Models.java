@@ -11,7 +11,16 @@ import java.util.ServiceLoader;
 public final class Models {
   private static final List<String> KINDS =
       List.of(
-          "linear", "logistic", "softmax", "mlp", "tabular", "lenet", "dl4j", "python", "class");
+          "linear",
+          "logistic",
+          "softmax",
+          "mlp",
+          "tabular",
+          "lenet",
+          "lenet5",
+          "dl4j",
+          "python",
+          "class");
 
   private static final List<String> LENETS = List.of("lenet", "lenet:dl4j");
   private static final int[] NONE = {};
@@ -31,6 +40,7 @@ public final class Models {
     return switch (kind) {
       case "mlp" -> MlpSpec.parse(rest);
       case "tabular" -> TabularSpec.parse(spec);
+      case "lenet5" -> new LeNet5(spec);
       case "class" -> UserModelSpec.load(rest);
       case "python" -> new TorchSpec(PythonCode.parse(spec), "");
       default ->
@@ -134,7 +144,7 @@ public final class Models {
                   + "'"
                   + NearestName.question(spec.split(":", 2)[0], KINDS)
                   + "; known: linear, logistic, softmax, mlp:WIDTH[,WIDTH…][:relu|:tanh], lenet,"
-                  + " tabular[:WIDTH,…], dl4j:FILE, python:FILE.py:NAME and class:NAME");
+                  + " lenet5, tabular[:WIDTH,…], dl4j:FILE, python:FILE.py:NAME and class:NAME");
     };
   }
 

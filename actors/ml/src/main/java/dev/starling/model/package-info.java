@@ -16,6 +16,7 @@
  *   <tr><td>{@code tabular:128,64}</td><td>both</td><td>an embedding per column, then hidden layers
  *       with dropout</td></tr>
  *   <tr><td>{@code lenet}</td><td>classification</td><td>a CNN for square images</td></tr>
+ *   <tr><td>{@code lenet5}</td><td>classification</td><td>LeNet-5, a smaller CNN</td></tr>
  *   <tr><td>{@code dl4j:FILE}</td><td>both</td><td>a network saved by DL4J</td></tr>
  *   <tr><td>{@code python:FILE:NAME}</td><td>both</td><td>a PyTorch module</td></tr>
  *   <tr><td>{@code class:NAME}</td><td>custom</td><td>a public class that implements {@code Model},

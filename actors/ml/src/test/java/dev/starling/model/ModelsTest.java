@@ -21,6 +21,8 @@ final class ModelsTest {
         "mlp:100|784|10|79510|10|true",
         "mlp:100,50:tanh|784|10|84060|10|true",
         "mlp:8|3|0|41|1|false",
+        "lenet5|784|10|61706|10|true",
+        "lenet5|3072|10|83126|10|true",
         "lenet|784|10|431080|10|true",
         "lenet|196|10|431080|10|true"
       })
@@ -38,6 +40,7 @@ final class ModelsTest {
   @CsvSource({
     "softmax, 7850",
     "mlp:100, 78500 1010",
+    "lenet5, 156 2416 48120 10164 850",
     "lenet, 520 25050 400500 5010",
     "lenet:dl4j, 520 25050 400500 5010"
   })
@@ -62,6 +65,8 @@ final class ModelsTest {
         "mlp:ten|'ten' is not a valid hidden layer width",
         "mlp:10:gelu|unknown activation 'gelu'; known: relu, tanh",
         "lenet:3|lenet takes no option but dl4j, got '3'",
+        "lenet5:28x28|lenet5 takes the shape of the images as CHANNELSxHEIGHTxWIDTH",
+        "lenet5:0x28x28|such as lenet5:3x32x48; got 'lenet5:0x28x28'",
         "dl4j:|dl4j: needs a network file",
         "dl4j:no-such.zip|no-such.zip: there is no such network file",
         "class:no.such.Model|the model class 'no.such.Model' is not on the class path",
@@ -84,6 +89,9 @@ final class ModelsTest {
             + " 3; use softmax",
         "softmax|0|the model softmax is a classifier",
         "mlp:2000000000|10|parameters; at most 2147483647 fit",
+        "lenet5|0|the model lenet5 is a classifier",
+        "lenet5|10|needs images of at least 12 × 12 pixels, not 2 × 2",
+        "lenet5:1x28x28|10|the model lenet5:1x28x28 does not fit the data's 4 features",
         "lenet|10|the model lenet expects square greyscale or RGB images; the data have 4",
         "class:dev.starling.model.PickyModel|3|PickyModel rejects the data: two classes only"
       })

@@ -111,11 +111,11 @@ public final class Keys {
       text("run.model", "mlp:64")
           .help(
               "The model: linear, logistic, softmax, mlp:WIDTH[,WIDTH...][:relu|:tanh],"
-                  + " tabular[:WIDTH,...] for the best result on a table, lenet, dl4j:FILE for a network saved by DL4J, python:FILE.py:NAME for a PyTorch module, or class:NAME for your own.",
+                  + " tabular[:WIDTH,...] for the best result on a table, lenet or lenet5 for images, dl4j:FILE for a network saved by DL4J, python:FILE.py:NAME for a PyTorch module, or class:NAME for your own.",
               "Wider layers add capacity, and bytes to each push. logistic is for two classes, and softmax"
                   + " is multinomial logistic regression. mlp is a multilayer perceptron with hidden layers of"
                   + " these widths, and ReLU unless tanh is given. lenet is a convolutional network for square"
-                  + " images. tabular learns an embedding of each column, followed by hidden layers of 128,128,128 unless stated.");
+                  + " images, and lenet5[:CHANNELSxHEIGHTxWIDTH] is the smaller LeNet-5. tabular learns an embedding of each column, followed by hidden layers of 128,128,128 unless stated.");
 
   public static final Key<String> NORMALIZER =
       choice("run.normalizer", "use", "use", "ignore")

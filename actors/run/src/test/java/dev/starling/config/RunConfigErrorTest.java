@@ -72,7 +72,7 @@ class RunConfigErrorTest {
         "cluster.lanes = all § cluster.lanes = all: must be a whole number of at least 1",
         "output.directory = \"\" § output.directory = : must not be empty",
         "run.model = tree § run.model: unknown model 'tree'; known: linear, logistic,"
-            + " softmax, mlp:WIDTH[,WIDTH…][:relu|:tanh], lenet, tabular[:WIDTH,…], dl4j:FILE, python:FILE.py:NAME and class:NAME",
+            + " softmax, mlp:WIDTH[,WIDTH…][:relu|:tanh], lenet, lenet5, tabular[:WIDTH,…], dl4j:FILE, python:FILE.py:NAME and class:NAME",
         "gossip.feedback-gain = 2 § gossip.feedback-gain must lie in (0, 1], was 2",
         "gossip.weight = 0 § gossip.weight must lie in (0, 1], was 0",
         "run.learners = 2e7 § run.learners = 2e7: must be a whole number in [1, 10000000]",

@@ -1,7 +1,9 @@
 package dev.starling.model.dl4j;
 
+import dev.starling.model.Convolution;
 import dev.starling.model.ConvolutionalNetwork.Shape;
 import dev.starling.model.Model;
+import java.util.List;
 import org.deeplearning4j.nn.conf.ConvolutionMode;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 import org.deeplearning4j.nn.conf.NeuralNetConfiguration;
@@ -74,12 +76,14 @@ final class LeNet {
               + features
               + " features, which match neither; use softmax or mlp");
     }
-    boolean isPadded = side < SMALLEST_WITHOUT_MARGIN;
-    return new Shape(channels, side, isPadded, FIRST_MAPS, SECOND_MAPS, HIDDEN);
+    int padding = side < SMALLEST_WITHOUT_MARGIN ? Convolution.KERNEL / 2 : 0;
+    Convolution first = new Convolution(channels, side, side, FIRST_MAPS, padding, padding > 0);
+    return new Shape(first, first.then(SECOND_MAPS, padding), List.of(HIDDEN));
   }
 
   private static MultiLayerConfiguration layers(Shape shape, int classes) {
-    ConvolutionMode mode = shape.isPadded() ? ConvolutionMode.Same : ConvolutionMode.Truncate;
+    Convolution first = shape.first();
+    ConvolutionMode mode = first.padding() > 0 ? ConvolutionMode.Same : ConvolutionMode.Truncate;
     return new NeuralNetConfiguration.Builder()
         .seed(0)
         .weightInit(WeightInit.XAVIER)
@@ -95,7 +99,7 @@ final class LeNet {
                 .nOut(classes)
                 .activation(Activation.SOFTMAX)
                 .build())
-        .setInputType(InputType.convolutionalFlat(shape.side(), shape.side(), shape.channels()))
+        .setInputType(InputType.convolutionalFlat(first.height(), first.width(), first.channels()))
         .build();
   }
 

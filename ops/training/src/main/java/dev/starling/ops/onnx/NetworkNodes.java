@@ -1,7 +1,10 @@
 package dev.starling.ops.onnx;
 
 import dev.starling.data.Scale;
+import dev.starling.model.Convolution;
+import dev.starling.model.ConvolutionalNetwork.Shape;
 import dev.starling.model.Layer;
+import dev.starling.model.LeNet5;
 import dev.starling.saved.ModelDescription;
 import java.util.List;
 import onnx.Onnx.TensorProto.DataType;
@@ -31,9 +34,16 @@ final class NetworkNodes {
   void add(String features) {
     String values = features;
     Layer.End end = Layer.End.LINEAR;
-    for (int i = 0; i < model.layers().size(); i++) {
-      end = model.layers().get(i).end();
-      values = ended(end, sums("layer " + (i + 1), model.layers().get(i), values));
+    List<Layer> layers = model.layers();
+    boolean isConvolutional = LeNet5.isNamedBy(model.model());
+    if (isConvolutional) {
+      Shape shape = new LeNet5(model.model()).shape(model.data().features());
+      values = convolutions(shape.first(), shape.second(), features);
+      layers = shape.layers(model.classes().size());
+    }
+    for (int i = 0; i < layers.size(); i++) {
+      end = layers.get(i).end();
+      values = ended(end, sums("layer " + (i + 1), layers.get(i), isConvolutional, values));
     }
     switch (end) {
       case SOFTMAX -> addClassOutputs(highest(values), values);
@@ -42,14 +52,46 @@ final class NetworkNodes {
     }
   }
 
-  private String sums(String name, Layer layer, String values) {
+  private String convolutions(Convolution first, Convolution second, String features) {
+    String shape =
+        graph.constant(
+            "image shape", Tensors.list(-1, first.channels(), first.height(), first.width()));
+    String values = graph.node("images", "Reshape", List.of(features, shape));
+    values = pooled("convolution 1", first, 0, values);
+    values = pooled("convolution 2", second, first.parameters(), values);
+    return graph.node("flattened", "Flatten", List.of(values));
+  }
+
+  private String pooled(String name, Convolution layer, int offset, String images) {
+    int[] shape = {layer.maps(), layer.channels(), Convolution.KERNEL, Convolution.KERNEL};
+    String biases = graph.constant(name + " biases", Tensors.slice(theta, offset, layer.maps()));
+    String weights =
+        graph.constant(name + " weights", Tensors.slice(theta, offset + layer.maps(), shape));
+    long[] pads = {layer.padding(), layer.padding(), layer.padding(), layer.padding()};
+    String sums =
+        graph.node(name, "Conv", List.of(images, weights, biases), Tensors.attribute("pads", pads));
+    return graph.node(
+        name + " pooled",
+        "MaxPool",
+        List.of(ended(Layer.End.RELU, sums)),
+        Tensors.attribute("kernel_shape", new long[] {2, 2}),
+        Tensors.attribute("strides", new long[] {2, 2}));
+  }
+
+  private String sums(String name, Layer layer, boolean isTransposed, String values) {
     String weights =
         graph.constant(
             name + " weights",
-            Tensors.slice(theta, layer.weights(), layer.inputs(), layer.outputs()));
+            isTransposed
+                ? Tensors.slice(theta, layer.weights(), layer.outputs(), layer.inputs())
+                : Tensors.slice(theta, layer.weights(), layer.inputs(), layer.outputs()));
     String biases =
         graph.constant(name + " biases", Tensors.slice(theta, layer.biases(), 1, layer.outputs()));
-    return graph.node(name, "Gemm", List.of(values, weights, biases));
+    return graph.node(
+        name,
+        "Gemm",
+        List.of(values, weights, biases),
+        Tensors.attribute("transB", isTransposed ? 1 : 0));
   }
 
   private String ended(Layer.End end, String sums) {

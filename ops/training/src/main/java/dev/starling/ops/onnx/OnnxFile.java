@@ -2,6 +2,7 @@ package dev.starling.ops.onnx;
 
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.HeapFullException;
+import dev.starling.model.LeNet5;
 import dev.starling.saved.ModelDescription;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,7 @@ public final class OnnxFile {
   }
 
   static Optional<String> obstacle(ModelDescription model, long heapBytes) {
-    if (model.layers().isEmpty()) {
+    if (model.layers().isEmpty() && !LeNet5.isNamedBy(model.model())) {
       return Optional.of(
           model.model() + " is a custom model whose computation Starling cannot export");
     }

@@ -30,11 +30,12 @@ final class Tensors {
     return raw(DataType.BOOL, bytes, 1, values.length);
   }
 
-  /** Returns the slice of θ that starts at {@code first} as a rows × columns matrix. */
-  static TensorProto slice(float[] theta, int first, int rows, int columns) {
-    ByteBuffer bytes = littleEndian(Math.multiplyExact(rows, columns), Float.BYTES);
-    bytes.asFloatBuffer().put(theta, first, rows * columns);
-    return raw(DataType.FLOAT, bytes, rows, columns);
+  /** Returns the slice of θ that starts at {@code first} as a tensor of this shape. */
+  static TensorProto slice(float[] theta, int first, int... shape) {
+    int length = Arrays.stream(shape).reduce(1, Math::multiplyExact);
+    ByteBuffer bytes = littleEndian(length, Float.BYTES);
+    bytes.asFloatBuffer().put(theta, first, length);
+    return raw(DataType.FLOAT, bytes, shape);
   }
 
   static TensorProto scalar(float value) {

@@ -11,6 +11,7 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DateOrder;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.NumberedColumns;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
 import dev.starling.data.TimeFeatures;
@@ -78,6 +79,36 @@ class OnnxFileTest {
       }
       assertThat(numbers[0][0]).isBetween(20.0, 120.0);
     }
+  }
+
+  @Test
+  void shouldExportTheConvolutionsOfLeNet5() throws OrtException {
+    int pixels = 2 * 13 * 18;
+    DataSchema images =
+        new DataSchema(
+            List.copyOf(NumberedColumns.of(0, pixels)), Schemas.kinds(List.of("a", "b", "c")));
+    ModelDescription model = ModelDescription.of("1.2", "lenet5:2x13x18", images);
+    float[] theta = theta(model);
+    for (int i = 0; i < theta.length; i++) {
+      theta[i] /= 8;
+    }
+    float[] image = new float[pixels];
+    double[][] input = new double[1][pixels];
+    RandomStream random = RandomStream.named(SEED, "image", 0);
+    for (int i = 0; i < pixels; i++) {
+      image[i] = (float) random.nextGaussian();
+      input[0][i] = image[i];
+    }
+
+    try (Predictor ours = new Predictor(model, theta);
+        OrtSession.Result theirs = run(model, theta, Map.of("features", input))) {
+      ours.take(new DataSet("image", pixels, 0, image, new float[1]));
+      float[][] probabilities = (float[][]) theirs.get("probabilities").orElseThrow().getValue();
+      for (int each = 0; each < 3; each++) {
+        assertNear(probabilities[0][each], ours.probability(0, each));
+      }
+    }
+    assertThat(OnnxFile.obstacle(model)).isEmpty();
   }
 
   @Test
