@@ -65,10 +65,7 @@ final class StalenessMeter {
     if (cluster.machines() != null) {
       grid.setUpdateLength(cluster.machines().updateLength());
     }
-    // Descending order: the grid searches for the first missing learner, and so finds it at once.
-    for (int id = cluster.live().length() - 1;
-        id >= 0;
-        id = cluster.live().previousSetBit(id - 1)) {
+    for (int id = cluster.live().nextSetBit(0); id >= 0; id = cluster.live().nextSetBit(id + 1)) {
       record(cluster.learner(id));
     }
     index++;

@@ -23,7 +23,7 @@ import dev.starling.version.VersionVector;
  * Used by one thread.
  *
  * <p>The learners hear of each other's counts by gossip, so each makes about 2 updates too many,
- * and more on slow links. With more than 1,024 learners, the count of all updates is an estimate.
+ * and more on slow links. Where only a sample of the origins is tracked, the count is an estimate.
  */
 final class SharedProgress {
   private final UpdateSettings settings;

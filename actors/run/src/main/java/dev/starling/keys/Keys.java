@@ -652,7 +652,7 @@ public final class Keys {
   // versions
 
   public static final Key<Integer> FULL_UP_TO =
-      integer("versions.full-up-to", "1024", "[1, inf)")
+      integer("versions.full-up-to", "512", "[1, inf)")
           .help(
               "Largest number of learners for which a push carries the full version vector.",
               "The vector takes 8 bytes per learner and push.");
@@ -695,7 +695,7 @@ public final class Keys {
       duration("measuring.grid", "20ms", "[0.001, 3600]")
           .help(
               "Interval between samples of the exact staleness.",
-              "An interval much shorter than an update adds cost and no information.");
+              "A sample compares every learner with every tracked one. In real time the interval is at least 0.5 µs per such pair, or 131 ms for 4,096 learners.");
 
   public static final Key<Double> WINDOW =
       duration("measuring.window", "5s", "[0.01, 3600]")

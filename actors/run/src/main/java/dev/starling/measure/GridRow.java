@@ -21,6 +21,10 @@ final class GridRow {
 
   private long index = UNUSED;
   private boolean joined;
+
+  /** No wanted holder below this id is missing. */
+  private int completeBelow;
+
   private int updateLength = 1;
   private long[][] known = {};
 
@@ -38,6 +42,7 @@ final class GridRow {
     updateLength = newUpdateLength;
     index = newIndex;
     joined = false;
+    completeBelow = 0;
     holders.clear();
     awaiting.clear();
     origins.clear();
@@ -103,9 +108,22 @@ final class GridRow {
     origins.set(column);
   }
 
-  /** Returns whether the vectors of all {@code learners} have been recorded. */
-  boolean hasHolders(BitSet learners) {
-    return containsAll(holders, learners);
+  /**
+   * Returns whether the vectors of all {@code wanted} holders have been recorded. Goes on from the
+   * last call, so that a row costs O(n) and not O(n²); {@link #keepOnly} must announce another set.
+   */
+  boolean hasHolders(BitSet wanted) {
+    int next = wanted.nextSetBit(completeBelow);
+    while (next >= 0 && holders.get(next)) {
+      completeBelow = next + 1;
+      next = wanted.nextSetBit(completeBelow);
+    }
+    return next < 0;
+  }
+
+  /** Returns whether the vectors of all {@code sources} have been recorded. */
+  boolean hasSources(BitSet sources) {
+    return containsAll(holders, sources);
   }
 
   /**
@@ -132,6 +150,7 @@ final class GridRow {
 
   /** Frees the memory of all holders except {@code staying}. */
   void keepOnly(BitSet staying) {
+    completeBelow = 0;
     for (int learner = 0; learner < known.length; learner++) {
       if (!staying.get(learner)) {
         known[learner] = null;

@@ -34,6 +34,9 @@ public final class StalenessGrid {
   /** The most versions sent to other nodes in one message: 128 KiB. */
   private static final int MAX_VERSIONS_SENT = 1 << 14;
 
+  /** About fifty times as long as it takes to record and join one pair. */
+  private static final long LEAST_NS_PER_PAIR = 500;
+
   private final Origins origins;
   private final long intervalNs;
   private final GridRing ring;
@@ -77,6 +80,15 @@ public final class StalenessGrid {
     members = RowMembers.of(origins, all, all);
     history = new UpdateHistory(origins.count());
     accumulator = new StalenessAccumulator(origins, history, intervalNs, 0);
+  }
+
+  /**
+   * Returns the interval of a grid in real time: {@code wantedSeconds}, or as much longer as keeps
+   * the rows to a small share of one core. The ring then spans seconds at any number of learners.
+   */
+  public static long realIntervalNs(Origins origins, double wantedSeconds) {
+    long pairs = (long) origins.learners() * origins.count();
+    return Math.max((long) (wantedSeconds * 1e9), pairs * LEAST_NS_PER_PAIR);
   }
 
   /**
@@ -212,7 +224,7 @@ public final class StalenessGrid {
     List<GridRow> rows = new ArrayList<>();
     for (long index = sentUntil; index < nextIndex && rows.size() < most; index++) {
       GridRow row = ring.find(index);
-      if (row != null && row.hasHolders(members.sources())) {
+      if (row != null && row.hasSources(members.sources())) {
         rows.add(row);
         // Learners record in ascending order, so earlier incomplete rows will never complete.
         sentUntil = index + 1;

@@ -41,9 +41,9 @@ public record InformationAge(
    * Returns null if no age was measured.
    *
    * @param lawSeconds predicted propagation time; NaN if there is no prediction
-   * @param gridSeconds interval of the measuring grid
+   * @param gridNs interval of the measuring grid
    */
-  public static InformationAge of(AgeSummary age, double lawSeconds, double gridSeconds) {
+  public static InformationAge of(AgeSummary age, double lawSeconds, double gridNs) {
     return Double.isNaN(age.mean())
         ? null
         : new InformationAge(
@@ -54,6 +54,6 @@ public record InformationAge(
             age.p50() / NS_PER_MS,
             age.p99() / NS_PER_MS,
             age.max() / NS_PER_MS,
-            1e3 * gridSeconds);
+            gridNs / NS_PER_MS);
   }
 }

@@ -102,7 +102,7 @@ public record MeasuredStaleness(
         InformationAge.of(
             exact.age(),
             isControlled ? Double.NaN : law.ageSeconds(measured.gossipRate()),
-            run.measuring().gridSeconds()),
+            (double) exact.windowNs() / exact.rows()),
         LaggingLearner.of(measured.last().stalest()),
         exact.meanVersions() * run.steps().perUpdate());
   }

@@ -3,6 +3,7 @@ package dev.starling.measure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.learning.settings.VersionSettings;
 import dev.starling.version.Origins;
 import dev.starling.version.VersionVector;
 import java.util.BitSet;
@@ -22,6 +23,37 @@ class StalenessGridTest {
     // The pairs lack 1, 4, 3, 5, 1 and 0 versions, of which 0, 1, 1, 1, 0 and 0 are multiples of 4.
     assertThat(grid.part().summary().meanVersions()).isEqualTo(14.0 / 6);
     assertThat(grid.part().summary().mean()).isEqualTo(3.0 / 6);
+  }
+
+  @Test
+  void shouldKeepRowsOpenForSecondsAndJoinAsManyPairsPerSecondAtAnySize() {
+    for (int learners : new int[] {2, 128, 512, 513, 1024, 4096, 16_000}) {
+      Origins tracked =
+          Origins.of(
+              learners, VersionSettings.DEFAULT_FULL_UP_TO, VersionSettings.DEFAULT_TRACKED, 1);
+      long intervalNs = StalenessGrid.realIntervalNs(tracked, 0.02);
+
+      assertThat(1e9 * learners * tracked.count() / intervalNs).isLessThanOrEqualTo(2e6);
+      assertThat(new StalenessGrid(learners, tracked, intervalNs, 0).timeoutNs())
+          .isGreaterThan(1_000_000_000L);
+    }
+    assertThat(StalenessGrid.realIntervalNs(origins, 0.02)).isEqualTo(20_000_000);
+  }
+
+  @Test
+  void shouldWaitForALearnerWithALowIdThatJoinsWhileARowIsOpen() {
+    BitSet live = new BitSet();
+    live.set(1, 3);
+    grid.expect(live);
+    grid.record(1, 0, vector(1, 7, 5, 0));
+    live.set(0);
+    grid.expect(live);
+    grid.record(2, 0, vector(2, 9, 5, 6));
+    grid.recordOwn(new OwnVersions(new long[] {0}, new int[] {0}, new long[] {10}));
+    assertThat(grid.part().summary().rows()).isZero();
+
+    grid.record(0, 0, vector(0, 10, 4, 2));
+    assertThat(grid.part().summary().mean()).isEqualTo(15 / 6.0);
   }
 
   @Test

@@ -27,7 +27,6 @@ import java.util.concurrent.CompletionStage;
  * and the grid on which they record staleness once the clocks have started.
  */
 public final class PreparedRun {
-  private static final double NANOS = 1e9;
 
   private final RunAssembly assembly;
   private final LoadProgress loading = new LoadProgress();
@@ -95,7 +94,8 @@ public final class PreparedRun {
   /** Starts the staleness grid. Must be called before the first lane starts its clocks. */
   public void beginMeasuring(long startNs) {
     RunDescription run = description();
-    long intervalNs = (long) (run.measuring().gridSeconds() * NANOS);
+    long intervalNs =
+        StalenessGrid.realIntervalNs(assembly.origins(), run.measuring().gridSeconds());
     grid = new StalenessGrid(run.learners(), assembly.origins(), intervalNs, startNs);
     grid.expect(liveAtFirst);
     measuring = true;

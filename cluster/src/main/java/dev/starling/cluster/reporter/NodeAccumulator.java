@@ -126,8 +126,7 @@ final class NodeAccumulator {
     double gossipRate = mixed / (elapsedSeconds * learners);
     long measuredNs = atNs - run.grid().timeNs(0);
     if (measuredNs / NANOS > law.burnInSeconds(gossipRate)) {
-      double intervalNs = run.description().measuring().gridSeconds() * NANOS;
-      start.propose((long) (measuredNs / intervalNs) + 1);
+      start.propose(Math.max(1, run.grid().firstIndexFrom(atNs)));
     }
   }
 

@@ -9,7 +9,7 @@ import dev.starling.check.Check;
  * @param tracked m, the number of origins tracked in larger runs
  */
 public record VersionSettings(int fullUpTo, int tracked) {
-  public static final int DEFAULT_FULL_UP_TO = 1024;
+  public static final int DEFAULT_FULL_UP_TO = 512;
   public static final int DEFAULT_TRACKED = 64;
 
   public VersionSettings {

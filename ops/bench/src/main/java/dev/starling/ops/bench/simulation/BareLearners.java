@@ -1,6 +1,7 @@
 package dev.starling.ops.bench.simulation;
 
 import dev.starling.data.DataSet;
+import dev.starling.learning.settings.VersionSettings;
 import dev.starling.ops.bench.comparison.LoopContender;
 import java.util.SplittableRandom;
 
@@ -12,10 +13,6 @@ import java.util.SplittableRandom;
 final class BareLearners extends LoopContender {
   private static final int PUSHES_PER_CALL = 10_000;
 
-  /** Same limit as in Starling's learners: up to this many, every origin is tracked. */
-  private static final int MOST_TRACKED_IN_FULL = 1024;
-
-  private static final int TRACKED = 64;
   private static final float STEP_SIZE = 0.1f;
 
   private final int learners;
@@ -40,7 +37,8 @@ final class BareLearners extends LoopContender {
     this.learns = learns;
     width = data.features();
     weights = width + 1;
-    origins = learners <= MOST_TRACKED_IN_FULL ? learners : TRACKED;
+    origins =
+        learners <= VersionSettings.DEFAULT_FULL_UP_TO ? learners : VersionSettings.DEFAULT_TRACKED;
     features = data.featureArray();
     models = new float[learners * weights];
     versions = new long[learners * origins];

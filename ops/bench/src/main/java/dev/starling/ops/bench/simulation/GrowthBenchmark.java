@@ -63,8 +63,7 @@ public final class GrowthBenchmark extends Benchmark {
             sizes,
             (n, data) -> grown(n, data, NEVER, 1),
             List.of(last(sizes), sizes[0]),
-            "cache misses, and version vectors with one entry per learner up to 1,024"
-                + " learners"),
+            "cache misses, and version vectors with one entry per learner up to 512 learners"),
         comparison(
             LAW,
             "updates/s",
@@ -78,8 +77,7 @@ public final class GrowthBenchmark extends Benchmark {
             sizes,
             (n, data) -> new HeapOfLearners(label(n), last(sizes), crowd(n, 1, 1), data),
             List.of(),
-            "version vectors: one entry per learner up to 1,024 learners, and 64"
-                + " entries above that"),
+            "version vectors: one entry per learner up to 512 learners, and 64 above that"),
         comparison(
             "version engine",
             "events/s",
