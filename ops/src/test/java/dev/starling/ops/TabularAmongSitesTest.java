@@ -32,7 +32,7 @@ class TabularAmongSitesTest {
   static void trainAModel() throws IOException {
     sites = new Federation(folder);
     for (String site : OPTED_IN.split(",", -1)) {
-      sites.add(site, POLICY);
+      sites.add(site, POLICY + "\nmapping.weight.add = 10\n");
     }
     sites.add("default", "");
     sites.awaitSites();

@@ -17,8 +17,14 @@ import java.util.stream.IntStream;
  *
  * @param columns the input columns, in feature order
  * @param units the unit of each column of durations, including the target, by name
+ * @param mapping by the name of a column or the target, how it is read from a site's own table;
+ *     empty except in a personal model
  */
-public record DataSchema(List<FeatureColumn> columns, Target target, Map<String, String> units) {
+public record DataSchema(
+    List<FeatureColumn> columns,
+    Target target,
+    Map<String, String> units,
+    Map<String, ColumnMapping> mapping) {
   /** The units of durations; each is a thousandth of the one before. */
   public static final List<String> UNITS = List.of("s", "ms", "us", "ns");
 
@@ -29,7 +35,12 @@ public record DataSchema(List<FeatureColumn> columns, Target target, Map<String,
     this(columns, target, Map.of());
   }
 
+  public DataSchema(List<FeatureColumn> columns, Target target, Map<String, String> units) {
+    this(columns, target, units, Map.of());
+  }
+
   public DataSchema {
+    mapping = Collections.unmodifiableMap(new TreeMap<>(mapping));
     if (!units.values().stream().allMatch(unit -> unit != null && UNITS.contains(unit))) {
       throw new IllegalArgumentException("'units' must be among " + UNITS + ", but are " + units);
     }
@@ -63,6 +74,27 @@ public record DataSchema(List<FeatureColumn> columns, Target target, Map<String,
         && !columns.stream().allMatch(column -> NUMBERED.matcher(column.name()).matches());
   }
 
+  /** Returns a copy with those of a site's mappings that concern its columns or its target. */
+  public DataSchema withMapping(Map<String, ColumnMapping> ofSite) {
+    Map<String, ColumnMapping> used = new TreeMap<>(ofSite);
+    used.keySet()
+        .removeIf(
+            name ->
+                !name.equals(target.name())
+                    && columns.stream().noneMatch(column -> column.name().equals(name)));
+    return new DataSchema(columns, target, units, used);
+  }
+
+  /** Returns the name that a column or the target has in the tables that are read. */
+  public String inputName(String name) {
+    return mapping.containsKey(name) ? mapping.get(name).from() : name;
+  }
+
+  /** Returns the {@link #inputName} of each column. */
+  public List<String> inputNames() {
+    return columns.stream().map(column -> inputName(column.name())).toList();
+  }
+
   /** Returns the scales of all features, in order. */
   public List<Scale> scales() {
     return columns instanceof NumberedColumns numbered
@@ -79,7 +111,8 @@ public record DataSchema(List<FeatureColumn> columns, Target target, Map<String,
       scaled.add(column.withScales(scales.subList(first, end)));
       first = end;
     }
-    return new DataSchema(scaled, new Target(target.name(), target.classes(), ofTarget), units);
+    return new DataSchema(
+        scaled, new Target(target.name(), target.classes(), ofTarget), units, mapping);
   }
 
   /** Returns the number of model inputs, after one-hot encoding. */
@@ -119,7 +152,10 @@ public record DataSchema(List<FeatureColumn> columns, Target target, Map<String,
       scaled.set(index, columns.get(index).withScales(scales));
     }
     return new DataSchema(
-        scaled, target.isNumber() ? Target.ofNumber(target.name(), ofTarget) : target, units);
+        scaled,
+        target.isNumber() ? Target.ofNumber(target.name(), ofTarget) : target,
+        units,
+        mapping);
   }
 
   /** Returns the categorical columns, in their order. */

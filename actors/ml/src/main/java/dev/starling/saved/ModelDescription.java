@@ -84,6 +84,11 @@ public record ModelDescription(
         starling, model, parameters, embeddings, layers, definition, data, columns);
   }
 
+  public ModelDescription withData(DataSchema schema) {
+    return new ModelDescription(
+        starling, model, parameters, embeddings, layers, definition, schema, profile);
+  }
+
   ModelDescription withModel(String name) {
     return new ModelDescription(
         starling, name, parameters, embeddings, layers, definition, data, profile);

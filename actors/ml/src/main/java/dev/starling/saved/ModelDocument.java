@@ -4,6 +4,7 @@ import static dev.starling.data.schema.SchemaEntries.present;
 import static dev.starling.data.schema.SchemaEntries.whole;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.starling.data.ColumnMapping;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.NumberedColumns;
@@ -38,6 +39,7 @@ record ModelDocument(
     @JsonInclude(JsonInclude.Include.NON_NULL) NumberedEntry numbered,
     TargetEntry target,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> units,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, ColumnMapping> mapping,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ColumnProfile> profile) {
 
   /** More numbered features than this would take over 10 MB with an entry each. */
@@ -66,6 +68,7 @@ record ModelDocument(
         isNumbered ? NumberedEntry.of((NumberedColumns) columns) : null,
         TargetEntry.of(model.data().target()),
         model.data().units(),
+        model.data().mapping(),
         model.profile());
   }
 
@@ -75,6 +78,9 @@ record ModelDocument(
    * @throws IllegalArgumentException naming the missing or invalid key
    */
   ModelDescription description() {
+    if (mapping != null) {
+      mapping.values().forEach(column -> present("mapping", column));
+    }
     boolean embeds = ModelTraits.of(present("model", model)).embedsColumns();
     ModelDescription description =
         new ModelDescription(
@@ -92,7 +98,8 @@ record ModelDocument(
                     ? whole("features", features).stream().map(ColumnEntry::column).toList()
                     : numbered.columns(),
                 present("target", target).target(),
-                units == null ? Map.of() : units),
+                units == null ? Map.of() : units,
+                mapping == null ? Map.of() : mapping),
             profile == null ? List.of() : whole("profile", profile));
     if (embeds && !EmbeddingFit.matches(description.embeddings(), description.data())) {
       throw new IllegalArgumentException("damaged: 'embeddings' does not match 'features'");

@@ -25,9 +25,9 @@ public final class ModelJson {
    * The newest format version; increment it when a reader of the previous version would misread the
    * file. Format 2 adds time columns, pooled categories, asinh and numbered features, and is
    * written only for a model that has one of them. Format 3 is written only for a model with
-   * embeddings.
+   * embeddings, and format 4 only for one with a mapping.
    */
-  static final int FORMAT = 3;
+  static final int FORMAT = 4;
 
   private static final JsonMapper MAPPER =
       // A category is as long as its cell, which only the heap limits.
@@ -64,8 +64,11 @@ public final class ModelJson {
   }
 
   private static int formatOf(ModelDescription model) {
-    if (!model.embeddings().isEmpty()) {
+    if (!model.data().mapping().isEmpty()) {
       return FORMAT;
+    }
+    if (!model.embeddings().isEmpty()) {
+      return 3;
     }
     boolean fitsFirst =
         !ModelDocument.isNumbered(model.data())

@@ -133,10 +133,10 @@ class ModelJsonTest {
 
   @Test
   void shouldNameAFormatThatItDoesNotKnow() {
-    String later = ModelJson.write(MODEL).replace("\"format\" : 1", "\"format\" : 4");
+    String later = ModelJson.write(MODEL).replace("\"format\" : 1", "\"format\" : 5");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ModelJson.read(later))
-        .withMessage("format 4, written by Starling 1.2; this version reads formats 1 to 3");
+        .withMessage("format 5, written by Starling 1.2; this version reads formats 1 to 4");
   }
 
   @Test

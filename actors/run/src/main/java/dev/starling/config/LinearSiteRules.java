@@ -31,12 +31,6 @@ final class LinearSiteRules {
   /** Half a minute at the sites' pace. */
   private static final long MAX_UPDATES = 3000;
 
-  /**
-   * Adam moves a weight by about this much per step at most. Features and target are standardized,
-   * so a weight reaches a typical size of 1 within a small part of the run.
-   */
-  private static final double ADAM_RATE = 0.05;
-
   /** The most by which momentum may lengthen the steps, which is 1/(1 − β) at β = 0.9. */
   private static final double MAX_MOMENTUM_GAIN = 10;
 
@@ -69,44 +63,32 @@ final class LinearSiteRules {
   }
 
   /**
-   * A classifier's gradient is bounded, so no row can make it diverge; and momentum, unlike Adam,
-   * finds the pooled optimum under label skew. The gradient of the squared loss is not bounded: one
-   * outlier makes SGD diverge at any useful rate, and the sites' statistics cannot rule one out.
+   * Adam scales each site's gradient to the same size, and so misses the pooled optimum if the
+   * sites differ.
    */
-  static Choice<String> optimizer(Inputs in) {
-    return isRegression(in)
-        ? Choice.of(
-            "adam", "linear regression among sites, whose outliers must not lengthen a step")
-        : Choice.of("momentum", "a linear classifier among sites");
+  static Choice<String> optimizer() {
+    return Choice.of("momentum", "finds the pooled optimum of a linear model among sites");
   }
 
   /** Returns whether these defaults apply, and the user has chosen no other optimizer. */
   static boolean choosesSteps(Inputs in) {
-    return applies(in) && in.is(OPTIMIZER, optimizer(in).value());
-  }
-
-  static Choice<Double> learningRate(Inputs in) {
-    return isRegression(in)
-        ? Choice.of(ADAM_RATE, "the rate of adam for a standardized target")
-        : classifierRate(in);
+    return applies(in) && in.is(OPTIMIZER, optimizer().value());
   }
 
   /**
    * Returns 1/λ, for a bound λ on the curvature that holds however the columns are correlated. The
    * intercept, a standardized number and a one-hot category each add 1 to the mean of ‖x‖², and λ
-   * is a quarter of that mean for the logistic loss and half of it for softmax. Momentum would be
-   * stable up to 3.8/λ, but sites with label skew then drift apart between two pushes.
+   * is that mean for the squared loss, half of it for softmax, and a quarter for the logistic loss.
+   * Momentum would be stable up to 3.8/λ, but sites with label skew then drift apart between two
+   * pushes.
    */
-  private static Choice<Double> classifierRate(Inputs in) {
+  static Choice<Double> learningRate(Inputs in) {
     int columns = in.sites().orElseThrow().columns();
-    double curvature = (columns + 1.0) / (in.is(MODEL, "logistic") ? 4 : 2);
+    double curvature =
+        (columns + 1.0) / (in.is(MODEL, "logistic") ? 4 : in.is(MODEL, "softmax") ? 2 : 1);
     double share = Math.min(1, MAX_MOMENTUM_GAIN * (1 - in.get(MOMENTUM)));
     return Choice.of(
         StepRules.rounded(share / curvature),
         "from the largest curvature that the loss can have with " + columns + " columns");
-  }
-
-  private static boolean isRegression(Inputs in) {
-    return in.is(MODEL, "linear");
   }
 }

@@ -101,7 +101,7 @@ final class StepRules {
 
   private static Choice<String> optimizerByData(Inputs in) {
     if (LinearSiteRules.applies(in)) {
-      return LinearSiteRules.optimizer(in);
+      return LinearSiteRules.optimizer();
     }
     if (sparse(in).isPresent()) {
       return Choice.of(
@@ -201,7 +201,7 @@ final class StepRules {
       return Choice.of(TABULAR_DECAY, "the decay of tabular");
     }
     long siteRows = in.sites().map(SiteConfig.Survey::rows).orElse(0L);
-    if (siteRows > 0 && (!isAdam || LinearSiteRules.choosesSteps(in))) {
+    if (siteRows > 0 && !isAdam) {
       return Choice.of(
           sgdDecay(isNetwork, siteRows), "for " + siteRows + " training rows at all sites");
     }

@@ -366,7 +366,7 @@ public final class Keys {
           .auto(
               "sgd",
               "adam for a table that is partitioned iid or by quantity, momentum for dmsgd or a linear model on sparse data, else sgd; steps.momentum chooses between sgd and momentum; the model tabular takes adam",
-              "With data.placement = local, the partitions of a table do not count as IID. Among sites, logistic and softmax take momentum, and linear takes adam");
+              "With data.placement = local, the partitions of a table do not count as IID. Among sites, logistic, softmax and linear take momentum");
 
   public static final Key<Double> STEP_SIZE =
       number("steps.size", "auto", "(0, inf)")
@@ -382,7 +382,7 @@ public final class Keys {
                   + " for the momentum of dmsgd. anchored-gossip without momentum doubles the rate for a new"
                   + " softmax or mlp on images, to 0.6 for sgd and 0.02 for adam. On sparse rows of mean squared"
                   + " norm q, sgd and momentum take 15/(q + 1) for logistic, 7.5/(q + 1) for softmax and 0.5/(q +"
-                  + " 1) for linear; in proportion less for batches below 32, and a third with anchored-gossip. Among sites with c columns, logistic takes 4/(c + 1), softmax 2/(c + 1) and linear 0.05");
+                  + " 1) for linear; in proportion less for batches below 32, and a third with anchored-gossip. Among sites with c columns, logistic takes 4/(c + 1), softmax 2/(c + 1) and linear 1/(c + 1)");
 
   public static final Key<String> SCHEDULE =
       choice("steps.schedule", "auto", "constant", "cosine", "plateau", "warmup-cosine")

@@ -30,12 +30,12 @@ class LinearSiteRulesTest {
   @CsvSource({
     "logistic, 500, 1000 momentum 0.4 0.002",
     "softmax, 500, 1000 momentum 0.2 0.002",
-    "linear, 500, 1000 adam 0.05 0.002",
+    "linear, 500, 1000 momentum 0.1 0.002",
     "logistic, 20000, 2000 momentum 0.4 0.00005",
     "logistic, 100000, 3000 momentum 0.4 0.00001",
     "logistic steps.size=0.1, 500, 1000 momentum 0.1 0.002",
     "logistic, 0, 1000 momentum 0.4 0",
-    "linear, 0, 1000 adam 0.05 0",
+    "linear, 0, 1000 momentum 0.1 0",
     "logistic run.updates=70, 20000, 70 momentum 0.4 0.00005",
     "logistic steps.momentum=0.99, 500, 1000 momentum 0.04 0.002"
   })
@@ -49,7 +49,7 @@ class LinearSiteRulesTest {
   @CsvSource({
     "logistic steps.optimizer=sgd, 1000 sgd 0.03 0.002",
     "logistic steps.optimizer=adam, 1000 adam 0.01 0.1",
-    "linear steps.optimizer=momentum, 1000 momentum 0.003 0.002",
+    "linear steps.optimizer=sgd, 1000 sgd 0.03 0.002",
     "linear algorithm.name=anchored-gossip, 1000 sgd 0.03 0.002",
     "logistic steps.schedule=constant, 1000 sgd 0.03 0.002",
     "logistic run.patience=3, 1000 sgd 0.03 0.002",

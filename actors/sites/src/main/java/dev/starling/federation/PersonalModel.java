@@ -7,6 +7,9 @@ import java.util.List;
 /** The model that a site keeps for itself after a run. It never leaves the site. */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record PersonalModel(Kind kind, float[] theta) {
+  /** Of a two-sided interval, whose lower end is a one-sided test at 5 %. */
+  private static final double CONFIDENCE = 0.9;
+
   /** The candidates. */
   public enum Kind {
     SHARED("shared"),
@@ -26,18 +29,22 @@ public record PersonalModel(Kind kind, float[] theta) {
   }
 
   /**
-   * Returns the shared model, unless others have a validation loss that is lower by more than the
-   * paired standard error; then the one with the lowest.
+   * Returns the shared model, unless others have a significantly lower validation loss; then the
+   * one with the lowest.
+   *
+   * @param persons by row; equal for the rows of one person
    */
   static PersonalModel choose(
-      ModelDescription model, float[] shared, List<PersonalModel> others, DataSet validation) {
-    double[] ofShared = PairedLosses.lossesOf(model, shared, validation);
+      ModelDescription model,
+      float[] shared,
+      List<PersonalModel> others,
+      DataSet validation,
+      int[] persons) {
     PersonalModel chosen = new PersonalModel(Kind.SHARED, shared);
     double gain = 0;
     for (PersonalModel other : others) {
-      PairedLosses paired =
-          PairedLosses.of(PairedLosses.lossesOf(model, other.theta, validation), ofShared);
-      if (paired.gain() > Math.max(gain, paired.standardError())) {
+      PairedLosses paired = PairedLosses.of(model, other.theta, shared, validation, persons);
+      if (paired.gain() > Math.max(gain, paired.margin(CONFIDENCE))) {
         chosen = other;
         gain = paired.gain();
       }

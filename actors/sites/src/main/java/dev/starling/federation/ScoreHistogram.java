@@ -91,6 +91,13 @@ public record ScoreHistogram(int[] negatives, int[] positives) {
     return Math.min(IntStream.of(negatives).sum(), IntStream.of(positives).sum());
   }
 
+  /** Returns the number of bins with rows, for the class that has fewer such bins. */
+  long leastFilledBins() {
+    return Math.min(
+        IntStream.of(negatives).filter(rows -> rows > 0).count(),
+        IntStream.of(positives).filter(rows -> rows > 0).count());
+  }
+
   /** Returns the ROC AUC, in which a pair within one bin counts half; NaN without both classes. */
   public double rocAuc() {
     return roc().rocAuc();

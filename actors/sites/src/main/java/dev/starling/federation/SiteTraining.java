@@ -20,9 +20,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * One site's share of a run: builds its learner, and evaluates models on its test rows. The learner
@@ -134,6 +137,13 @@ public final class SiteTraining {
   }
 
   private RunAssembly assembly(float[] theta, Runnable onStep) {
+    OptimizerSettings optimizer = run.steps().optimizer();
+    // Under DP-SGD, a step must not depend on the loss, which has no noise.
+    boolean limitsSteps =
+        model.model().equals("linear")
+            && optimizer.rule() != OptimizerSettings.Rule.ADAM
+            && privacyPlans.isEmpty();
+    double momentumGain = limitsSteps ? 1 / (1 - optimizer.momentum()) : 0;
     return RunAssembly.ofSite(
         run,
         split,
@@ -141,7 +151,9 @@ public final class SiteTraining {
         theta.length == 0
             ? Optional.empty()
             : Optional.of(new SavedModel(Path.of(""), model, theta)),
-        task -> new SiteTask(task, RandomStream.named(seeds.getAsLong(), "data-order", 0), onStep),
+        task ->
+            new SiteTask(
+                task, RandomStream.named(seeds.getAsLong(), "data-order", 0), onStep, momentumGain),
         privacyPlans);
   }
 
@@ -229,7 +241,7 @@ public final class SiteTraining {
     Benefit benefit =
         Benefit.NONE
             .withStart(start.length == 0 ? TestScore.NONE : TestScore.of(model, start, test.get()))
-            .withVerdict(Verdict.of(model, theta, alone, test.get(), true));
+            .withVerdict(verdictOnTestRows(theta, alone));
     return report
         .with()
         .together(TestScore.of(model, theta, test.get()))
@@ -264,7 +276,8 @@ public final class SiteTraining {
             List.of(
                 new PersonalModel(PersonalModel.Kind.FINE_TUNED, tuned),
                 new PersonalModel(PersonalModel.Kind.LOCAL_ONLY, unseenByValidation(alone, made))),
-            choosing.split.validation());
+            choosing.split.validation(),
+            choosing.validationPersons());
     return chosen.kind() == PersonalModel.Kind.LOCAL_ONLY
         ? new PersonalModel(chosen.kind(), alone)
         : chosen;
@@ -275,17 +288,48 @@ public final class SiteTraining {
     return isValidated || run.validatesBySteps() ? alone : heldOut().localOnly(made);
   }
 
-  /** Adds the personal model's results. A site without test rows gets its verdict only now. */
+  /**
+   * Adds the personal model's results. A site without test rows gets its verdict only now, if the
+   * run has held out rows.
+   *
+   * @param hasStartModel such a model may have trained on any row of the table
+   */
   public Benefit completed(
-      Benefit known, float[] shared, float[] alone, PersonalModel personal, SiteProgress made) {
+      Benefit known, float[] shared, float[] alone, PersonalModel personal, boolean hasStartModel) {
     Benefit named = known.withChoice(personal.kind().label());
-    if (test.isEmpty()) {
-      DataSet rows = heldOut().split.validation();
-      return named.withVerdict(
-          Verdict.of(model, shared, unseenByValidation(alone, made), rows, false));
+    if (test.isPresent()) {
+      return named
+          .withPersonal(TestScore.of(model, personal.theta(), test.get()))
+          .withPersonalVerdict(verdictOnTestRows(personal.theta(), alone));
     }
-    return named
-        .withPersonal(TestScore.of(model, personal.theta(), test.get()))
-        .withPersonalVerdict(Verdict.of(model, personal.theta(), alone, test.get(), true));
+    return isValidated && !hasStartModel
+        ? named.withVerdict(
+            Verdict.of(model, shared, alone, split.validation(), validationPersons(), false))
+        : named;
+  }
+
+  /** Leaves out the persons who also have training rows. */
+  private Verdict verdictOnTestRows(float[] theta, float[] alone) {
+    Set<Integer> trained = IntStream.of(trainPersons()).boxed().collect(Collectors.toSet());
+    int[] persons = testPersons();
+    int[] unseen =
+        IntStream.range(0, persons.length).filter(row -> !trained.contains(persons[row])).toArray();
+    if (unseen.length == 0) {
+      return Verdict.NONE;
+    }
+    int[] ofUnseen = IntStream.of(unseen).map(row -> persons[row]).toArray();
+    return Verdict.of(model, theta, alone, test.orElseThrow().subset(unseen), ofUnseen, true);
+  }
+
+  private int[] trainPersons() {
+    return IntStream.range(0, split.train().size()).toArray();
+  }
+
+  private int[] validationPersons() {
+    return IntStream.range(0, split.validation().size()).map(row -> row + (1 << 29)).toArray();
+  }
+
+  private int[] testPersons() {
+    return IntStream.range(0, test.orElseThrow().size()).map(row -> row + (1 << 30)).toArray();
   }
 }

@@ -20,6 +20,11 @@ public record TestScore(
   public static final TestScore NONE =
       new TestScore(0, Double.NaN, Double.NaN, Double.NaN, Double.NaN, ScoreHistogram.NONE);
 
+  /** With so many bins per class, the error of a histogram's AUC is mostly noise. */
+  private static final double MIN_BINS = 3;
+
+  private static final double MAX_AUC_ERROR = 0.005;
+
   /** Evaluates θ on {@code test}. */
   public static TestScore of(ModelDescription description, float[] parameters, DataSet test) {
     boolean isBinary = test.classes() == 2;
@@ -53,10 +58,17 @@ public record TestScore(
         : new TestScore(rows, loss, accuracy, Double.NaN, rmse, ScoreHistogram.NONE);
   }
 
-  /** Returns the scores over the rows of all {@code parts}; the AUC covers their histograms. */
+  /**
+   * Returns the scores over the rows of all {@code parts}. The AUC covers their histograms, and is
+   * withheld if those would bias it.
+   */
   public static TestScore pooled(List<TestScore> parts) {
     ScoreHistogram histogram =
-        parts.stream().map(TestScore::histogram).reduce(ScoreHistogram.NONE, ScoreHistogram::plus);
+        isAucBiased(parts)
+            ? ScoreHistogram.NONE
+            : parts.stream()
+                .map(TestScore::histogram)
+                .reduce(ScoreHistogram.NONE, ScoreHistogram::plus);
     return new TestScore(
         parts.stream().mapToInt(TestScore::rows).sum(),
         mean(parts, TestScore::loss),
@@ -64,6 +76,27 @@ public record TestScore(
         histogram.rocAuc(),
         Math.sqrt(mean(parts, part -> part.rmse * part.rmse)),
         histogram);
+  }
+
+  /**
+   * A class that fills few bins has lost its spread, which raises the AUC: by about 0.07 with one
+   * bin, and 0.02 with two. Each site's exact AUC shows whether that has happened. The sites count
+   * by their rows of the rarer class.
+   */
+  private static boolean isAucBiased(List<TestScore> parts) {
+    double rows = 0;
+    double error = 0;
+    double coarseness = 0;
+    for (TestScore part : parts) {
+      int rarer = part.histogram.rarerClassRows();
+      if (rarer > 0) {
+        double bins = part.histogram.leastFilledBins();
+        rows += rarer;
+        error += rarer * (part.histogram.rocAuc() - part.rocAuc);
+        coarseness += rarer / (bins * bins);
+      }
+    }
+    return coarseness > rows / (MIN_BINS * MIN_BINS) && Math.abs(error) > MAX_AUC_ERROR * rows;
   }
 
   private static double mean(List<TestScore> parts, ToDoubleFunction<TestScore> score) {

@@ -6,11 +6,11 @@ import java.util.Locale;
 
 /**
  * Says whether a model is better for a site than its local-only baseline, by a paired interval of
- * 95 % on the loss. The interval covers the choice of the rows, not the randomness of training.
+ * 95 % on the loss. The interval covers the choice of persons, not the randomness of training.
  *
  * @param rows 0 if there is no verdict
  * @param isOnTestRows false if the site has none, and has used its validation rows
- * @param gain the baseline's mean loss minus the model's, as in {@link TestScore#loss}
+ * @param gain the baseline's mean loss minus the model's, as in {@link PairedLosses}
  * @param margin the interval reaches this far to each side of the gain
  */
 public record Verdict(int rows, boolean isOnTestRows, double gain, double margin) {
@@ -38,15 +38,23 @@ public record Verdict(int rows, boolean isOnTestRows, double gain, double margin
     }
   }
 
-  /** Returns {@link #NONE} if a model has diverged. */
+  /**
+   * Returns {@link #NONE} for fewer than two persons, or if a model has diverged.
+   *
+   * @param rows on which neither model has trained
+   * @param persons by row; equal for the rows of one person
+   */
   static Verdict of(
-      ModelDescription model, float[] theta, float[] baseline, DataSet rows, boolean isTestSet) {
-    PairedLosses paired =
-        PairedLosses.of(
-            PairedLosses.lossesOf(model, theta, rows),
-            PairedLosses.lossesOf(model, baseline, rows));
-    return Double.isFinite(paired.gain())
-        ? new Verdict(paired.rows(), isTestSet, paired.gain(), paired.margin(CONFIDENCE))
+      ModelDescription model,
+      float[] theta,
+      float[] baseline,
+      DataSet rows,
+      int[] persons,
+      boolean isTestSet) {
+    PairedLosses paired = PairedLosses.of(model, theta, baseline, rows, persons);
+    double margin = paired.margin(CONFIDENCE);
+    return Double.isFinite(paired.gain() + margin)
+        ? new Verdict(rows.size(), isTestSet, paired.gain(), margin)
         : NONE;
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.site;
 
+import dev.starling.federation.AddedKey;
 import dev.starling.federation.SiteRequest;
 import dev.starling.policy.AuditLog;
 import dev.starling.policy.PolicyRule;
@@ -18,9 +19,16 @@ import java.util.stream.IntStream;
  * @param sites the sites whose models are in the mean, in alphabetical order
  * @param withheld why the mean must not go to the submitter; empty if it may
  * @param modelsDiffer whether the models are too far from their mean to count as one model
+ * @param isComputedHere for models that differ: whether the site that holds this record has
+ *     computed the mean itself, from the models as their sites sent them. Not part of the hash
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
-public record FinalMix(float[] theta, List<String> sites, String withheld, boolean modelsDiffer) {
+public record FinalMix(
+    float[] theta,
+    List<String> sites,
+    String withheld,
+    boolean modelsDiffer,
+    @AddedKey boolean isComputedHere) {
   static final FinalMix NONE = withholding("");
 
   /** Allows for rounding, and for a leader whose build has a wider threshold of agreement. */
@@ -28,6 +36,11 @@ public record FinalMix(float[] theta, List<String> sites, String withheld, boole
 
   public FinalMix {
     sites = List.copyOf(sites);
+  }
+
+  /** Creates a mean that the site has not computed. */
+  public FinalMix(float[] theta, List<String> sites, String withheld, boolean modelsDiffer) {
+    this(theta, sites, withheld, modelsDiffer, false);
   }
 
   /** Returns a result without a model. */
@@ -78,11 +91,9 @@ public record FinalMix(float[] theta, List<String> sites, String withheld, boole
     }
     ConsensusSummary consensus =
         new ConsensusSummary(Math.sqrt(squares / models.size() / parameters));
+    boolean differ = consensus.showsDisagreement(mean);
     return new FinalMix(
-        mean,
-        List.copyOf(models.keySet()),
-        withheld(models.values(), quorum),
-        consensus.showsDisagreement(mean));
+        mean, List.copyOf(models.keySet()), withheld(models.values(), quorum), differ, differ);
   }
 
   private static String withheld(Collection<RunMessage.FinalModel> models, int quorum) {

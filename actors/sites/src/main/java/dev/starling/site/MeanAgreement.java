@@ -35,8 +35,10 @@ import java.util.function.Supplier;
  * <p>The leader is the first connected site in alphabetical order. It leaves out a site that has
  * fallen behind, or was absent at the best validation, unless the quorum needs that site. If the
  * leader claims that the final models agree, a site votes only for a mean that is close to its own
- * final model. A site that returns before its wait is over gets the decided mean and the votes from
- * any one peer.
+ * final model. If it claims that they differ, a site fetches them and computes the mean itself. A
+ * site that cannot, or gets another mean, votes all the same, so that no absent or lying site
+ * blocks the run; the submitter learns of it. A site that returns before its wait is over gets the
+ * decided mean and the votes from any one peer.
  */
 final class MeanAgreement {
   /** The longest that a leader waits for the model of a site that it hears. */
@@ -76,6 +78,9 @@ final class MeanAgreement {
   private boolean isLeading;
   private long leadingSinceNs;
 
+  /** By the sites of a proposal, when this site began to fetch their models. */
+  private final Map<List<String>, Long> fetchingSinceNs = new HashMap<>();
+
   /**
    * @param ownVote from before a restart; {@link FinalMix#NONE} if the site has not voted
    */
@@ -102,6 +107,7 @@ final class MeanAgreement {
   }
 
   void onFinalModel(RunPeer from, RunMessage.FinalModel model) {
+    from.onAnswered();
     models.put(from.name, model);
   }
 
@@ -116,7 +122,8 @@ final class MeanAgreement {
   }
 
   void onMean(RunPeer from, RunMessage.Mean mean) {
-    FinalMix mix = mean.mix();
+    FinalMix sent = mean.mix();
+    FinalMix mix = new FinalMix(sent.theta(), sent.sites(), sent.withheld(), sent.modelsDiffer());
     from.onAnswered();
     answers.put(from.name, mean);
     if (mean.isDecided() && !mix.withheld().isEmpty()) {
@@ -129,7 +136,7 @@ final class MeanAgreement {
               + " found no mean to release: "
               + reason.replaceAll("\\p{Cntrl}", "?");
     } else if (isWellFormed(mix)) {
-      votes.onMean(from, mean);
+      votes.onMean(from, mix, mean.votes());
       if (!mean.isDecided() && mix.sites().contains(site.name())) {
         proposals.put(from.name, mix);
       }
@@ -256,7 +263,9 @@ final class MeanAgreement {
         || !ownVote.sites().isEmpty()
         || !peers.leader(false).equals(site.name())) {
       isLeading = false;
-      return higherProposal().filter(any -> mayMove());
+      return higherProposal()
+          .filter(any -> mayMove())
+          .flatMap(mix -> mix.modelsDiffer() ? recomputed(mix, own, nowNs) : Optional.of(mix));
     }
     leadingSinceNs = isLeading ? leadingSinceNs : nowNs;
     isLeading = true;
@@ -281,6 +290,32 @@ final class MeanAgreement {
       decided = new VoteCount.Decision(mix, List.of());
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns the site's own mean of a proposal's sites if that is the same, and else the proposal;
+   * empty while a model is on its way.
+   */
+  private Optional<FinalMix> recomputed(
+      FinalMix proposal, Supplier<RunMessage.FinalModel> own, long nowNs) {
+    long sinceNs = fetchingSinceNs.computeIfAbsent(proposal.sites(), any -> nowNs);
+    List<RunPeer> awaited =
+        peers.linked().stream()
+            .filter(peer -> proposal.sites().contains(peer.name) && !models.containsKey(peer.name))
+            .filter(peer -> peer.state().phase().takesPart())
+            .toList();
+    if (!awaited.isEmpty() && nowNs - sinceNs < COLLECTING_NS) {
+      awaited.stream()
+          .filter(peer -> !peer.isAnswering())
+          .forEach(peer -> ask(peer, RunMessage.Item.FINAL_MODEL, nowNs));
+      return Optional.empty();
+    }
+    SortedMap<String, RunMessage.FinalModel> fetched = new TreeMap<>(models);
+    fetched.put(site.name(), own.get());
+    fetched.keySet().retainAll(proposal.sites());
+    FinalMix mean = FinalMix.of(fetched, parameters, quorum);
+    return Optional.of(
+        mean.isReleased() && mean.sha256().equals(proposal.sha256()) ? mean : proposal);
   }
 
   /**

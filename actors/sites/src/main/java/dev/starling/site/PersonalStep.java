@@ -1,5 +1,6 @@
 package dev.starling.site;
 
+import dev.starling.data.DataSchema;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SiteData;
 import dev.starling.federation.Benefit;
@@ -61,12 +62,14 @@ final class PersonalStep {
         localOnly.filter(any -> isDataSame).orElseGet(() -> training.localOnly(saved.progress()));
     PersonalModel personal = training.personal(shared, alone, saved.progress());
     Benefit known = saved.report().benefit().get(0);
-    Benefit benefit = training.completed(known, shared, alone, personal, saved.progress());
+    Benefit benefit =
+        training.completed(known, shared, alone, personal, header.request().start().length > 0);
     SavedRun last = saved.withReport(saved.report().withBenefit(List.of(benefit)));
     // The state comes last, so a crash repeats all; whoever waits for the model finds its report.
     files.writeReport(header, last);
     files.exportShared(training.model(), saved.result());
-    files.writePersonal(training.model(), personal.theta());
+    DataSchema own = training.model().data().withMapping(site.disk().tables().mapping().columns());
+    files.writePersonal(training.model().withData(own), personal.theta());
     files.save(last);
     if (!known.verdict().isPresent()) {
       RunEnding.logVerdict(site, files.runId(), benefit.verdict());
@@ -79,7 +82,7 @@ final class PersonalStep {
             personal.kind().label(),
             personal.kind() == PersonalModel.Kind.SHARED
                 ? ""
-                : ", which did best on the site's validation rows",
+                : ", which beat the shared one on the site's validation rows",
             last.report().privacy().isPrivate() ? "; " + Benefit.NOT_PRIVATE : "");
   }
 

@@ -54,11 +54,10 @@ final class VoteCount {
   }
 
   /** Takes a mean that may be released, with the votes that come with it. */
-  void onMean(RunPeer from, RunMessage.Mean message) {
-    FinalMix mean = message.mix();
+  void onMean(RunPeer from, FinalMix mean, List<SignedVote> sent) {
     String sha256 = mean.sha256();
     List<SignedVote> votes =
-        message.votes().stream()
+        sent.stream()
             .filter(vote -> vote.meanSha256().equals(sha256) && mean.sites().contains(vote.site()))
             .limit(mean.sites().size())
             .filter(vote -> vote.isAuthentic(site.signatures(), ticketSha256))

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.model.RocCurve;
 import dev.starling.random.RandomStream;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ScoreHistogramTest {
@@ -56,6 +59,31 @@ class ScoreHistogramTest {
     assertThat(released.negatives()).as("seed %d", SEED).doesNotContain(1, 2, 3, 4);
     assertThat(released.positives()).as("seed %d", SEED).doesNotContain(1, 2, 3, 4);
     assertThat(released.rocAuc()).isCloseTo(exact.rocAuc(), within(0.005));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 0", "9, 0", "12, 0", "15, 0", "30, 0.95"})
+  void shouldPoolAnUnbiasedAucOrNone(int positivesPerSite, double leastShareWithAuc) {
+    RandomStream random = RandomStream.named(SEED, "rare", 0);
+    int federations = 200;
+    DoubleSummaryStatistics errors = new DoubleSummaryStatistics();
+    for (int federation = 0; federation < federations; federation++) {
+      List<TestScore> released = new ArrayList<>();
+      ScoreHistogram exact = ScoreHistogram.NONE;
+      for (int site = 0; site < 3; site++) {
+        ScoreHistogram own =
+            ScoreHistogram.of(
+                scores(random, -3), Arrays.copyOf(scores(random, -1.9), positivesPerSite));
+        released.add(new TestScore(own.rows(), 0, 0, own.rocAuc(), 0, own).ofAtLeast(5));
+        exact = exact.plus(own);
+      }
+      DoubleStream.of(TestScore.pooled(released).rocAuc() - exact.rocAuc())
+          .filter(Double::isFinite)
+          .forEach(errors);
+    }
+
+    assertThat(errors.getAverage()).as("seed %d", SEED).isCloseTo(0, within(0.01));
+    assertThat((double) errors.getCount() / federations).isGreaterThanOrEqualTo(leastShareWithAuc);
   }
 
   @Test

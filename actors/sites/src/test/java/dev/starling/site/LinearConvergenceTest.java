@@ -101,6 +101,28 @@ class LinearConvergenceTest {
   }
 
   @Test
+  void shouldReachThePooledOptimumAlthoughOneSiteHasAnotherLevel() throws IOException {
+    IntFunction<List<String>> ofSite =
+        site ->
+            IntStream.range(0, ROWS)
+                .mapToObj(
+                    i -> {
+                      double number = random.nextGaussian();
+                      return row(number, i % CATEGORIES, number + (site == 2 ? 10 : 0));
+                    })
+                .toList();
+
+    TestScore score =
+        train(
+            "linear",
+            ofSite,
+            IntStream.range(0, 3).mapToObj(ofSite).flatMap(List::stream).toList());
+
+    // Least squares adds 10/3, which leaves the errors 10/3, 10/3 and 20/3.
+    assertThat(score.rmse()).isLessThan(1.02 * Math.sqrt(200.0 / 9));
+  }
+
+  @Test
   void shouldFitAClassifierAlthoughEachSiteHasOneClass() throws IOException {
     List<String> yes = new ArrayList<>();
     List<String> no = new ArrayList<>();

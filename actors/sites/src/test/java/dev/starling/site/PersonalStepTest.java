@@ -91,8 +91,34 @@ class PersonalStepTest {
   }
 
   @Test
-  void shouldJudgeOnValidationRowsAtASiteWithoutATestSet() throws IOException {
+  void shouldGiveNoVerdictOnRowsThatTheSharedModelHasTrainedOn() throws IOException {
     try (VirtualFederation federation = federation(1, "", true)) {
+      Files.delete(tables.resolve("d1/test.csv"));
+      run(federation);
+
+      assertThat(federation.site("d").report().has("verdict")).isFalse();
+      assertThat(federation.site("d").report().at("/personal/model").asText())
+          .isEqualTo("local-only");
+    }
+  }
+
+  @Test
+  void shouldGiveNoVerdictOnRowsThatAStartModelMayHaveTrainedOn() throws IOException {
+    try (VirtualFederation federation = federation(1, "", true)) {
+      federation.submitter.settings.put("run.patience", "100");
+      federation.submitter.startModel = new float[] {1, 0, 0};
+      Files.delete(tables.resolve("d1/test.csv"));
+      run(federation);
+
+      assertThat(federation.site("d").report().has("personal")).isTrue();
+      assertThat(federation.site("d").report().has("verdict")).isFalse();
+    }
+  }
+
+  @Test
+  void shouldJudgeOnHeldOutRowsAtASiteWithoutATestSet() throws IOException {
+    try (VirtualFederation federation = federation(1, "", true)) {
+      federation.submitter.settings.put("run.patience", "100");
       Files.delete(tables.resolve("d1/test.csv"));
       run(federation);
 

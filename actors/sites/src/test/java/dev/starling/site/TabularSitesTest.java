@@ -101,6 +101,29 @@ class TabularSitesTest {
     assertThat(releases(federation.site("a"))).contains("histograms", "second-moments", "losses");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldLetEachSiteCheckTheMeanOfModelsThatDiffer(boolean isMeanAltered) {
+    // Without an anneal, the models stay apart.
+    submitter.settings.putAll(
+        Map.of("run.updates", "60", "steps.schedule", "constant", "steps.size", "0.1"));
+    submit(OPTED_IN, OPTED_IN, OPTED_IN);
+    // The leader's mean then is not that of the models which the others fetch.
+    federation.site("a").alterMessage =
+        (to, message) ->
+            List.of(
+                isMeanAltered && message instanceof RunMessage.FinalModel model
+                    ? new RunMessage.FinalModel(
+                        model.runId(), new float[model.theta().length], true, true)
+                    : message);
+
+    federation.finish(120);
+
+    assertThat(submitter.means()).allMatch(mean -> mean.isReleased() && mean.modelsDiffer());
+    assertThat(List.of("b", "c"))
+        .allMatch(site -> submitter.outcomes.get(site).mean().isComputedHere() != isMeanAltered);
+  }
+
   @Test
   void shouldGoOnWhenTheLeaderIsKilledDuringTheAnnealAndReturns() {
     submit(OPTED_IN, OPTED_IN, OPTED_IN);

@@ -2,7 +2,6 @@ package dev.starling.api;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
-import dev.starling.data.FeatureColumn;
 import dev.starling.ops.predict.Predictor;
 import dev.starling.ops.predict.Threshold;
 import dev.starling.saved.ModelJson;
@@ -54,7 +53,7 @@ public final class TrainedModel {
 
   /** Returns the names of the input columns, in order. */
   public List<String> columns() {
-    return saved.description().data().columns().stream().map(FeatureColumn::name).toList();
+    return saved.description().data().inputNames();
   }
 
   /** Returns the class labels; empty for regression. */
@@ -95,14 +94,14 @@ public final class TrainedModel {
    *     data; NaN for a missing value
    */
   public Prediction predict(float... features) {
-    List<FeatureColumn> columns = saved.description().data().columns();
+    List<String> columns = columns();
     if (features.length != columns.size()) {
       throw new IllegalArgumentException(
           "a sample must have " + columns.size() + " columns, but has " + features.length);
     }
     Map<String, Object> cells = new LinkedHashMap<>();
     for (int column = 0; column < features.length; column++) {
-      cells.put(columns.get(column).name(), features[column]);
+      cells.put(columns.get(column), features[column]);
     }
     return predict(cells);
   }

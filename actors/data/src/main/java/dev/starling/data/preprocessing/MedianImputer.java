@@ -39,7 +39,7 @@ public final class MedianImputer {
       columns.add(column.withImputedValue(median));
       at += column.features();
     }
-    return new DataSchema(columns, schema.target(), schema.units());
+    return new DataSchema(columns, schema.target(), schema.units(), schema.mapping());
   }
 
   private static float median(List<float[]> sets, int position, int width) {

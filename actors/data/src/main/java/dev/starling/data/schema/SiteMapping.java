@@ -1,8 +1,8 @@
 package dev.starling.data.schema;
 
+import dev.starling.data.ColumnMapping;
 import dev.starling.data.DataException;
 import dev.starling.data.NearestName;
-import dev.starling.data.table.ColumnMapping;
 import dev.starling.data.text.NormalCell;
 import java.util.Collections;
 import java.util.HashMap;

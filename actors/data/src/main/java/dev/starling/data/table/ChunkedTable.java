@@ -16,6 +16,7 @@ import dev.starling.data.table.block.Selection;
 import dev.starling.data.table.encoding.ColumnEncoder;
 import dev.starling.data.table.encoding.ColumnMatch;
 import dev.starling.data.table.encoding.Labels;
+import dev.starling.data.table.encoding.MappedCells;
 import dev.starling.data.table.encoding.TableColumns;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableInput;
@@ -75,7 +76,7 @@ public final class ChunkedTable {
     this.known = known;
     heldBy = HoldOutColumn.parse(spec.option("holdout-by"));
     options = TableOptions.of(spec.excluding(heldBy.name()));
-    format = input.format(options, known);
+    format = MappedCells.formatOf(input, options, known);
     IntPredicate isFeature;
     if (known == null) {
       target = TableColumns.target(format, options, name());

@@ -1,5 +1,6 @@
 package dev.starling.data.table;
 
+import dev.starling.data.ColumnMapping;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
@@ -15,6 +16,7 @@ import dev.starling.data.sample.SampleFile;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.encoding.ColumnEncoder;
+import dev.starling.data.table.encoding.MappedCells;
 import dev.starling.data.table.format.ColumnNames;
 import dev.starling.data.table.format.Note;
 import dev.starling.data.table.format.TableFormat;
@@ -132,9 +134,7 @@ public final class MappedTable implements AutoCloseable {
   }
 
   private Column mapped(Column cells, ColumnMapping mapping) {
-    return mapping == null
-        ? cells
-        : cells.mapped(cell -> mapping.apply(cell, numbers, format.decimalComma()), numbers);
+    return mapping == null ? cells : MappedCells.of(mapping, cells, numbers, format.decimalComma());
   }
 
   private static int positionOf(String name, String file, TableFormat own) {

@@ -12,6 +12,7 @@ import dev.starling.data.table.encoding.ColumnEncoder;
 import dev.starling.data.table.encoding.ColumnMatch;
 import dev.starling.data.table.encoding.LabelGuess;
 import dev.starling.data.table.encoding.Labels;
+import dev.starling.data.table.encoding.MappedCells;
 import dev.starling.data.table.encoding.TableColumns;
 import dev.starling.data.table.format.Note;
 import dev.starling.data.table.format.TableFormat;
@@ -193,7 +194,8 @@ public final class TableFile implements AutoCloseable {
    */
   public SampleFile like(SourceSpec spec, DataSchema schema) {
     TableOptions options = TableOptions.of(spec);
-    TableFormat format = table == null ? file.format(options, schema) : table.format();
+    TableFormat format =
+        table == null ? MappedCells.formatOf(file, options, schema) : table.format();
     ColumnMatch match = ColumnMatch.of(file.name(), format, options, schema);
     int target = match.requireTarget(file.name(), format, schema);
     if (table == null) {

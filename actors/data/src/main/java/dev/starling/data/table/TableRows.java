@@ -13,6 +13,7 @@ import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.encoding.ColumnEncoder;
 import dev.starling.data.table.encoding.ColumnMatch;
 import dev.starling.data.table.encoding.Labels;
+import dev.starling.data.table.encoding.MappedCells;
 import dev.starling.data.table.encoding.UnknownCategories;
 import dev.starling.data.table.format.Note;
 import dev.starling.data.table.format.RowErrors;
@@ -43,7 +44,7 @@ public final class TableRows implements PredictionInput {
 
   public TableRows(TableInput file, TableOptions options, DataSchema schema) {
     this.file = file;
-    format = file.format(options, schema);
+    format = MappedCells.formatOf(file, options, schema);
     encoders = ColumnMatch.of(file.name(), format, options, schema).encoders();
     unknown = encoders.stream().map(UnknownCategories::new).toList();
     numbers = new NumberText(format.decimalComma());

@@ -4,9 +4,9 @@ import static dev.starling.data.source.ParquetTablesTest.assertSameFeatures;
 import static dev.starling.data.source.ParquetTablesTest.features;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.data.ColumnMapping;
 import dev.starling.data.DataSchema;
 import dev.starling.data.SourceSpec;
-import dev.starling.data.table.ColumnMapping;
 import dev.starling.data.table.MappedTable;
 import dev.starling.data.text.TextFile;
 import java.io.IOException;

@@ -1,15 +1,20 @@
 package dev.starling.ops.onnx;
 
+import dev.starling.data.ColumnMapping;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.table.encoding.Labels;
+import dev.starling.data.table.encoding.MappedCells;
 import dev.starling.data.text.LetterCase;
 import dev.starling.data.text.NormalCell;
 import dev.starling.data.text.NumberText;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -48,17 +53,51 @@ final class CategorySpellings {
     }
     int missing = categories.indexOf(FeatureColumn.MISSING);
     if (missing >= 0) {
-      for (String marker : NumberText.missingMarkers()) {
-        inAllCases(marker).forEach(spelling -> addPadded(indices, spelling, missing));
-      }
+      ofMissingValue().forEach(spelling -> addPadded(indices, spelling, missing));
     }
     return indices;
   }
 
-  private static void addPadded(Map<String, Long> indices, String text, long index) {
-    for (String padded : List.of(text, " " + text, text + " ", " " + text + " ")) {
-      indices.putIfAbsent(padded, index);
+  /** Returns the empty cell, and the missing-value markers in all cases. */
+  static List<String> ofMissingValue() {
+    return Stream.concat(Stream.of(FeatureColumn.MISSING), NumberText.missingMarkers().stream())
+        .flatMap(marker -> inAllCases(marker).stream())
+        .toList();
+  }
+
+  /** Returns the feature index by the spelling in a site's own table. */
+  static Map<String, Long> of(FeatureColumn column, ColumnMapping mapping) {
+    Map<String, Long> agreed = of(column);
+    List<String> cells = new ArrayList<>(agreed.keySet());
+    for (String category : column.categories()) {
+      double code = NumberText.withAnyMinus(false).of(category);
+      if (Double.isFinite(code)) {
+        cells.add(Labels.nameOf((code - mapping.add()) * mapping.divide() / mapping.multiply()));
+      }
     }
+    Map<String, Long> indices = new LinkedHashMap<>();
+    for (String cell : namedBy(mapping, cells)) {
+      indices.put(cell, agreed.get(MappedCells.of(mapping, NormalCell.of(cell))));
+    }
+    indices.values().removeIf(Objects::isNull);
+    return indices;
+  }
+
+  /** Returns the usual spellings of the cells that a mapping names, and of some others. */
+  static List<String> namedBy(ColumnMapping mapping, List<String> others) {
+    return Stream.of(mapping.values().keySet(), mapping.missing(), others)
+        .flatMap(Collection::stream)
+        .flatMap(cell -> (mapping.lowercase() ? inUsualCases(cell) : List.of(cell)).stream())
+        .flatMap(CategorySpellings::padded)
+        .toList();
+  }
+
+  private static void addPadded(Map<String, Long> indices, String text, long index) {
+    padded(text).forEach(each -> indices.putIfAbsent(each, index));
+  }
+
+  private static Stream<String> padded(String text) {
+    return Stream.of(text, " " + text, text + " ", " " + text + " ");
   }
 
   /** ONNX's StringNormalizer would cover all cases, but depends on the locales of its host. */

@@ -1,14 +1,19 @@
 package dev.starling.ops.onnx;
 
 import dev.starling.data.AsinhTransform;
+import dev.starling.data.ColumnMapping;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
 import dev.starling.data.TimeFeatures;
+import dev.starling.data.table.encoding.MappedCells;
+import dev.starling.data.text.NumberText;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import onnx.Onnx.TensorProto.DataType;
 
 /**
@@ -21,6 +26,8 @@ import onnx.Onnx.TensorProto.DataType;
 final class FeatureNodes {
   /** Name of the single input used when all columns are numeric and unnamed. */
   private static final String FEATURES = "features";
+
+  private static final NumberText NUMBERS = NumberText.withAnyMinus(false);
 
   private final Graph graph;
   private final DataSchema data;
@@ -115,6 +122,7 @@ final class FeatureNodes {
 
   private boolean hasOneInput() {
     return !data.isNamed()
+        && data.mapping().isEmpty()
         && data.columns().stream().noneMatch(column -> column.isCategorical() || column.isTime());
   }
 
@@ -125,10 +133,57 @@ final class FeatureNodes {
   private List<String> inputs() {
     List<String> inputs = new ArrayList<>();
     for (FeatureColumn column : data.columns()) {
-      DataType type = column.isCategorical() ? DataType.STRING : DataType.DOUBLE;
-      inputs.add(graph.input(column.name(), type, 1));
+      ColumnMapping mapping = data.mapping().get(column.name());
+      if (mapping == null || column.isCategorical() || column.isTime()) {
+        DataType type = column.isCategorical() ? DataType.STRING : DataType.DOUBLE;
+        inputs.add(graph.input(data.inputName(column.name()), type, 1));
+      } else {
+        inputs.add(mappedNumbers(mapping));
+      }
     }
     return inputs;
+  }
+
+  /** Adds an input of numbers, which is a string if its mapping turns texts into numbers. */
+  private String mappedNumbers(ColumnMapping mapping) {
+    if (mapping.values().keySet().stream().noneMatch(cell -> Double.isNaN(NUMBERS.of(cell)))) {
+      return converted(graph.input(mapping.from(), DataType.DOUBLE, 1), mapping);
+    }
+    String input = graph.input(mapping.from(), DataType.STRING, 1);
+    Map<String, Long> indices = new LinkedHashMap<>();
+    CategorySpellings.namedBy(mapping, CategorySpellings.ofMissingValue())
+        .forEach(cell -> indices.putIfAbsent(cell, (long) indices.size()));
+    // The index after the last is that of all other cells, which must be numbers.
+    double[] values = new double[indices.size() + 1];
+    indices.forEach((cell, index) -> values[index.intValue()] = mapped(mapping, cell.strip()));
+    String index = lookUp(input, indices, indices.size());
+    String isOther = apply("Equal", index, graph.constant("other", Tensors.list(indices.size())));
+    String number = apply("Where", isOther, input, graph.constant("0", Tensors.list(List.of("0"))));
+    String table = apply("Squeeze", row(values), graph.constant("axis", Tensors.list(0)));
+    return apply(
+        "Where",
+        isOther,
+        converted(cast(number, DataType.DOUBLE_VALUE), mapping),
+        apply("Gather", table, index));
+  }
+
+  /** Converts the unit, and replaces the numbers that the mapping names. */
+  private String converted(String x, ColumnMapping mapping) {
+    String scaled = apply("Div", apply("Mul", x, row(mapping.multiply())), row(mapping.divide()));
+    String result = apply("Add", scaled, row(mapping.add()));
+    for (String cell :
+        Stream.concat(mapping.values().keySet().stream(), mapping.missing().stream()).toList()) {
+      // Older runtimes have no Equal for doubles. A text is NaN, and equals no number.
+      String distance = apply("Abs", apply("Sub", x, row(NUMBERS.of(cell))));
+      String isNamed = apply("Less", distance, row(Double.MIN_NORMAL));
+      result = apply("Where", isNamed, row(mapped(mapping, cell)), result);
+    }
+    return result;
+  }
+
+  private static double mapped(ColumnMapping mapping, String cell) {
+    String text = MappedCells.of(mapping, cell);
+    return Double.isNaN(NUMBERS.of(text)) ? NumberText.parseBoolean(text) : NUMBERS.of(text);
   }
 
   private String concatenated(List<FeatureColumn> columns, List<String> inputs) {
@@ -145,14 +200,21 @@ final class FeatureNodes {
 
   /** Maps a category to its index, and an unknown one to the number of categories. */
   private String index(String input, FeatureColumn column) {
-    Map<String, Long> indices = CategorySpellings.of(column);
+    ColumnMapping mapping = data.mapping().get(column.name());
+    return lookUp(
+        input,
+        mapping == null ? CategorySpellings.of(column) : CategorySpellings.of(column, mapping),
+        column.categories().size());
+  }
+
+  private String lookUp(String input, Map<String, Long> indices, long ofOthers) {
     return graph.tableNode(
         input + " index",
         "CategoryMapper",
         input,
         Tensors.attribute("cats_strings", List.copyOf(indices.keySet())),
         Tensors.attribute("cats_int64s", indices.values().stream().mapToLong(i -> i).toArray()),
-        Tensors.attribute("default_int64", column.categories().size()));
+        Tensors.attribute("default_int64", ofOthers));
   }
 
   /** One-hot encodes a column; an unknown category becomes the pooled feature, or all zeros. */

@@ -77,20 +77,20 @@ public final class OnnxFile {
     Set<String> outputs =
         model.data().target().isNumber() ? Set.of("prediction") : Set.of("label", "probabilities");
     for (FeatureColumn column : model.data().columns()) {
+      String name = model.data().inputName(column.name());
       if (column.isTime()) {
         lines.add(
             "pass '%s' as seconds since 1970-01-01 UTC, because ONNX cannot parse dates"
-                .formatted(column.name()));
+                .formatted(name));
       }
       if (model.data().units().containsKey(column.name())) {
         lines.add(
             "pass the duration '%s' in %s"
-                .formatted(column.name(), model.data().units().get(column.name())));
+                .formatted(name, model.data().units().get(column.name())));
       }
-      if (outputs.contains(column.name())) {
+      if (outputs.contains(name)) {
         lines.add(
-            "the output '%s' is named '%s_', because an input has that name"
-                .formatted(column.name(), column.name()));
+            "the output '%s' is named '%s_', because an input has that name".formatted(name, name));
       }
     }
     return lines;

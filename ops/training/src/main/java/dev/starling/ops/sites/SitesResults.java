@@ -39,8 +39,9 @@ import java.util.stream.Stream;
  *
  * <p>A line {@code unverified} names a check that was not possible: the run had no certificates,
  * the mean has only two sites, a site has stored its report under Starling 0.4, or the final models
- * differ. If they differ after few pushes, a warning suggests a lower {@code --update-rate},
- * because the mean of models that have not mixed can be no better than chance.
+ * differ and only one site has computed their mean. If they differ after few pushes, a warning
+ * suggests a lower {@code --update-rate}, because the mean of models that have not mixed can be no
+ * better than chance.
  */
 final class SitesResults {
   /** Pushes per site after which models agree, unless their rows keep them apart. */
@@ -208,9 +209,13 @@ final class SitesResults {
       unverified.add(
           "with two sites or fewer in the mean, no third has checked the quorum or the vote");
     }
-    if (chosen.mean().modelsDiffer()) {
+    if (chosen.mean().modelsDiffer()
+        && choice.holders().stream()
+                .filter(site -> outcomes.get(site).mean().isComputedHere())
+                .count()
+            < 2) {
       unverified.add(
-          "the final models differ, so no site could check the mean against its own model");
+          "the final models differ, and no second site has computed the same mean from them");
     }
     List<String> unnamed =
         choice.holders().stream()

@@ -100,6 +100,8 @@ public final class SiteScores {
     int aucRows = all.histogram().rows();
     if (aucRows > 0 && aucRows < all.rows()) {
       table.note("all: the AUC covers " + aucRows + " of the " + all.rows() + " test rows");
+    } else if (aucRows == 0 && reports.stream().anyMatch(each -> each.together().rocAuc() >= 0)) {
+      table.note("all: no AUC, because a class has too few test rows at the sites");
     }
     return table.text();
   }

@@ -15,18 +15,30 @@ import dev.starling.data.NumberedColumns;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
 import dev.starling.data.TimeFeatures;
+import dev.starling.data.sample.PredictionInput;
+import dev.starling.data.schema.SiteMapping;
+import dev.starling.data.source.DataSource;
+import dev.starling.data.source.DataSources;
+import dev.starling.data.source.PredictionInputs;
+import dev.starling.data.table.encoding.SampleEncoder;
 import dev.starling.model.ColumnEmbedding;
 import dev.starling.ops.predict.Predictor;
 import dev.starling.random.RandomStream;
 import dev.starling.saved.ModelDescription;
+import dev.starling.saved.ModelJson;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import onnx.Onnx;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -132,6 +144,87 @@ class OnnxFileTest {
         float[] features = {0, 0, (float) daily.feature(seconds[row][0], 2)};
         ours.take(new DataSet("hour", features.length, 0, features, new float[1]));
         assertNear(numbers[row][0], ours.number(0));
+      }
+    }
+  }
+
+  @Test
+  void shouldTakeASitesOwnTableAsTheAgreedModelTakesItsTranslation(@TempDir Path folder)
+      throws IOException, OrtException {
+    DataSchema agreed =
+        new DataSchema(
+            List.of(
+                FeatureColumn.ofNumbers("age", 50, new Scale(50, 10)),
+                FeatureColumn.ofNumbers("dose", 1, Scale.NONE),
+                new FeatureColumn(
+                    "pain", List.of("dull", "sharp", ""), 0, Collections.nCopies(3, Scale.NONE)),
+                new FeatureColumn(
+                    "stage", List.of("1", "2"), 0, Collections.nCopies(2, Scale.NONE))),
+            Target.ofClasses("ill", List.of("no", "yes")));
+    SiteMapping mapping =
+        SiteMapping.of(
+            Map.of(
+                "age", Map.of("from", "Monate", "divide", 12, "missing", List.of(0)),
+                "dose", Map.of("values", Map.of("low", 0.5, "9", 3), "multiply", 2),
+                "pain",
+                    Map.of("lowercase", true, "missing", "x", "values", Map.of("dumpf", "dull")),
+                "stage", Map.of("add", 1),
+                "ill", Map.of("from", "krank", "values", Map.of("ja", "yes", "nein", "no")),
+                "unused", Map.of("from", "absent")));
+    ModelDescription plain = ModelDescription.of("1.2", "logistic", agreed);
+    ModelDescription own =
+        ModelJson.read(ModelJson.write(plain.withData(agreed.withMapping(mapping.columns()))));
+    Path ownTable =
+        Files.writeString(
+            folder.resolve("own.csv"),
+            """
+            Monate,dose,pain,stage,krank
+            480,low,Dumpf,0,ja
+            0,1.25,SHARP,1,nein
+            726,9,x,0,ja
+            600,NA,other,2,nein
+            """);
+    Path agreedTable =
+        Files.writeString(
+            folder.resolve("agreed.csv"),
+            """
+            age,dose,pain,stage,ill
+            40,1,dull,1,yes
+            ,2.5,sharp,2,no
+            60.5,6,,1,yes
+            50,,other,3,no
+            """);
+    Map<String, Object> columns =
+        Map.of(
+            "Monate", new double[][] {{480}, {0}, {726}, {600}},
+            "dose", new String[][] {{"low"}, {"1.25"}, {"9"}, {"NA"}},
+            "pain", new String[][] {{"Dumpf"}, {"SHARP"}, {"x"}, {"other"}},
+            "stage", new String[][] {{"0"}, {"1"}, {"0"}, {"2"}});
+
+    DataSet expected =
+        DataSources.readAll(DataSource.parse(agreedTable.toString()), agreed, any -> {});
+    DataSource source = DataSource.parse(ownTable.toString());
+    DataSet evaluated = DataSources.readAll(source, own.data(), any -> {});
+    List<PredictionInput.Block> predicted = new ArrayList<>();
+    PredictionInputs.open(source.withOptions(Map.of()), own.data()).forEachBlock(predicted::add);
+    DataSet sample =
+        new SampleEncoder(own.data())
+            .row(Map.of("Monate", 480, "dose", "low", "pain", "Dumpf", "stage", 0));
+
+    assertThat(evaluated.storedRows()).isEqualTo(expected.storedRows());
+    assertThat(List.of(evaluated.target(0), evaluated.target(1))).containsExactly(1f, 0f);
+    assertThat(predicted.get(0).rows().storedRows()).isEqualTo(expected.storedRows());
+    assertThat(predicted.get(0).columns().get(2).values())
+        .extracting(PredictionInput.Cell::original)
+        .contains("Dumpf");
+    assertThat(expected.storedRows()).startsWith(sample.storedRows());
+    float[] theta = theta(plain);
+    try (Predictor ours = new Predictor(plain, theta);
+        OrtSession.Result theirs = run(own, theta, columns)) {
+      ours.take(expected);
+      float[][] probabilities = (float[][]) theirs.get("probabilities").orElseThrow().getValue();
+      for (int row = 0; row < expected.size(); row++) {
+        assertNear(probabilities[row][1], ours.probability(row, 1));
       }
     }
   }

@@ -149,6 +149,14 @@ class SitesResultsTest {
   }
 
   @Test
+  void shouldTakeAMeanOfDifferentModelsAsVerifiedOnceTwoSitesHaveComputedIt() throws IOException {
+    hold("ab", "abc", new FinalMix(THETA, names("abc"), "", true, true), false);
+    hold("c", "abc", mean("abc", true), false);
+
+    assertThat(sitesJson().path("unverified")).isEmpty();
+  }
+
+  @Test
   void shouldCountNoSiteThatOnlyTheLeaderHasAddedToTheMean() throws IOException {
     hold("a", "abx", mean("abx", false), false);
     hold("b", "ab", mean("abx", false), false);

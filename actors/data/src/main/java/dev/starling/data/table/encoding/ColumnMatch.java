@@ -2,7 +2,6 @@ package dev.starling.data.table.encoding;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.FeatureColumn;
 import dev.starling.data.table.format.ColumnNames;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableOptions;
@@ -29,8 +28,7 @@ public record ColumnMatch(List<ColumnEncoder> encoders, int target) {
    */
   public static ColumnMatch of(
       String file, TableFormat format, TableOptions options, DataSchema schema) {
-    List<String> wanted =
-        ColumnNames.unique(schema.columns().stream().map(FeatureColumn::name).toList());
+    List<String> wanted = ColumnNames.unique(schema.inputNames());
     boolean isNamed =
         format.hasHeader() && (schema.isNamed() || sharesLabels(format, wanted, schema));
     List<Integer> own = withoutIndex(format).boxed().toList();
@@ -38,7 +36,7 @@ public record ColumnMatch(List<ColumnEncoder> encoders, int target) {
     int target =
         !options.target().isEmpty()
             ? format.columnOf(options.target(), file)
-            : isBare ? -1 : place(schema.target().name(), format, isNamed);
+            : isBare ? -1 : place(schema.inputName(schema.target().name()), format, isNamed);
     List<Integer> places =
         isBare ? own : wanted.stream().map(name -> place(name, format, isNamed)).toList();
     if (!isNamed && !isBare && !wanted.stream().allMatch(ColumnMatch::isPlain)) {
@@ -54,10 +52,10 @@ public record ColumnMatch(List<ColumnEncoder> encoders, int target) {
   /** Returns the target column of a table that must have one. */
   public int requireTarget(String file, TableFormat format, DataSchema schema) {
     if (target < 0) {
+      String name = schema.inputName(schema.target().name());
       throw new DataException(
               "%s lacks the target column '%s'; specify it with --target; %s"
-                  .formatted(
-                      file, schema.target().name(), format.namesNear(schema.target().name())))
+                  .formatted(file, name, format.namesNear(name)))
           .sharing("the table lacks the run's target column; its name must match exactly");
     }
     return target;

@@ -1,5 +1,6 @@
 package dev.starling.data.table.encoding;
 
+import dev.starling.data.ColumnMapping;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
@@ -7,6 +8,7 @@ import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.preprocessing.CompactRows;
 import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.table.block.Column;
+import dev.starling.data.text.NormalCell;
 import dev.starling.data.text.NumberText;
 import java.math.BigDecimal;
 import java.time.ZonedDateTime;
@@ -50,7 +52,11 @@ public final class SampleEncoder {
 
   private double value(int index, Map<String, ?> cells) {
     FeatureColumn column = schema.columns().get(index);
-    Object cell = cells.get(column.name());
+    Object cell = cells.get(schema.inputName(column.name()));
+    ColumnMapping mapping = schema.mapping().get(column.name());
+    if (mapping != null && !(column.isTime() && cell instanceof Number)) {
+      cell = MappedCells.of(mapping, NormalCell.of(text(column, cell)));
+    }
     if (!column.isCategorical() && (cell == null || cell instanceof Number)) {
       return cell == null ? Double.NaN : ((Number) cell).doubleValue();
     }

@@ -55,10 +55,7 @@ public final class TableFormatGuess {
     reading = options.reading();
     this.file = file;
     this.options = options;
-    known =
-        isTraining || !schema.isNamed()
-            ? List.of()
-            : schema.columns().stream().map(FeatureColumn::name).toList();
+    known = isTraining || !schema.isNamed() ? List.of() : schema.inputNames();
     hasHiveNulls =
         reading.has(ReadingRule.BACKSLASHES)
             && (isTraining
