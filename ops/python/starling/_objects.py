@@ -46,7 +46,8 @@ class Objects:
 
     def _with_data(self, given: dict[str, Any]) -> dict[str, Any]:
         """Stores the training set together with its held-out sets."""
-        held_out = [name for name in ("validation", "test") if name in given]
+        validates = not (isinstance(given.get("validation"), str) and given["validation"] == "none")
+        held_out = [name for name in ("validation", "test") if name in given and (validates or name == "test")]
         if not _datasets.is_python_data(given.get("data")):
             for name in held_out:
                 if _datasets.is_python_data(given[name]):

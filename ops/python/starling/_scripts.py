@@ -25,8 +25,8 @@ def train(data: Any = None, **options: Any) -> Run:
 
     Args:
         data: `(inputs, labels)` as arrays or tensors, a map-style `Dataset` of such pairs, a pandas DataFrame, or
-            whatever `--data` takes. `test` and `validation` take the same kind. A DataFrame needs pyarrow, and its
-            index is no feature.
+            whatever `--data` takes. `test` and `validation` take the same kind, and `validation="none"` holds out no
+            validation set. A DataFrame needs pyarrow, and its index is no feature.
         options: the command's options, with underscores for hyphens: `learners=4`, `no_baselines=True`,
             `without=["id", "name"]`, `test=frame`, `from_=run.directory`. A [key](configuration.md) has two underscores
             for its dot, as in `steps__momentum=0.9`, or goes into a dict, as in `set={"steps.momentum": 0.9}`. None

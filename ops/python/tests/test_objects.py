@@ -333,6 +333,12 @@ def test_an_exception_in_the_users_code_reaches_the_caller_with_its_traceback():
         starling.simulate(Noisy(20), model=Net, loss=broken_loss, learners=2, **QUICK)
 
 
+def test_no_validation_set_is_an_option_and_no_data(tmp_path):
+    data = (numpy.zeros((8, 2), "float32"), numpy.arange(8) % 2)
+    assert Objects({"data": data, "model": "python:m.py:net", "validation": "none"}, tmp_path).arguments[
+        "validation"] == "none"
+
+
 def test_arrays_train_a_built_in_model_as_a_table():
     x = numpy.random.default_rng(1).normal(size=(200, 2, 2))
 

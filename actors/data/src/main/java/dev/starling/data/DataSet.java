@@ -3,6 +3,7 @@ package dev.starling.data;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 
 /**
  * An in-memory data set: one row of float32 features and one target per sample.
@@ -278,6 +279,13 @@ public final class DataSet {
       sum += featureArray[i];
     }
     return Float.floatToRawIntBits(sum);
+  }
+
+  /** Returns up to {@code most} rows, evenly spaced because a table may be sorted. */
+  public DataSet sample(int most) {
+    return size() <= most
+        ? this
+        : subset(IntStream.range(0, most).map(row -> (int) ((long) row * size() / most)).toArray());
   }
 
   /** Returns a new data set with copies of {@code rows}, in the given order. */

@@ -29,6 +29,9 @@ public record SourceSpec(String text, SourceKind kind, String argument, List<Opt
   /** The option that the model {@code tabular} adds. */
   public static final String EMBED = "embed";
 
+  /** The value of the option {@code validation} that holds out no validation set. */
+  public static final String NO_VALIDATION = "none";
+
   private static final Set<String> COLUMN_LISTS = Set.of("without", "keep", "categorical");
 
   /** Only the last question mark before {@code name=} starts the options. */
@@ -152,17 +155,20 @@ public record SourceSpec(String text, SourceKind kind, String argument, List<Opt
     return new DataException("data '" + text + "': " + reason);
   }
 
-  /** Rejects the argument and the options of a built-in data set. */
-  public void requireBare() {
-    if (!argument.isEmpty() || !options.isEmpty()) {
-      throw refused(kind.prefix + " takes no " + (argument.isEmpty() ? "options" : "argument"));
-    }
+  /** Returns false if the rows of the validation set are trained on instead. */
+  public boolean validates() {
+    return !option("validation").equals(NO_VALIDATION);
   }
 
-  /** Rejects any option that is not in {@code known}. */
+  /** Returns whether an option, such as {@code validation} or {@code test}, names a file. */
+  public boolean namesFile(String option) {
+    return !option(option).isEmpty() && (validates() || !option.equals("validation"));
+  }
+
+  /** Rejects any option that is not in {@code known}, other than {@code validation=none}. */
   public void requireOptionsAmong(Set<String> known) {
     for (String option : options.stream().map(Option::name).toList()) {
-      if (!known.contains(option)) {
+      if (!known.contains(option) && (validates() || !option.equals("validation"))) {
         throw refused(
             "unknown option '%s'%s; known: %s"
                 .formatted(option, NearestName.question(option, known), String.join(", ", known)));
@@ -201,7 +207,7 @@ public record SourceSpec(String text, SourceKind kind, String argument, List<Opt
    * <p>The file is looked up at the given path first, then in this file's directory.
    */
   public SourceSpec beside(String option) {
-    if (option(option).isEmpty()) {
+    if (!namesFile(option)) {
       return null;
     }
     Path named = pathOfUser(option(option));

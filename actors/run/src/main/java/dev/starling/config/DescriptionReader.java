@@ -231,13 +231,18 @@ final class DescriptionReader {
 
   private StepSchedule schedule(RunDescription.Limits limits) {
     double learningRate = settings.get(Keys.STEP_SIZE);
-    return settings.get(Keys.SCHEDULE).equals("constant")
-        ? StepSchedule.constant(learningRate)
-        : new StepSchedule(
-            StepSchedule.Shape.named(settings.get(Keys.SCHEDULE)),
-            learningRate,
-            limits.updates(),
-            (long) (limits.seconds() * NANOS_PER_SECOND));
+    if (settings.get(Keys.SCHEDULE).equals("constant")) {
+      return StepSchedule.constant(learningRate);
+    }
+    StepSchedule.Shape shape = StepSchedule.Shape.named(settings.get(Keys.SCHEDULE));
+    boolean isStepped = shape == StepSchedule.Shape.MULTISTEP;
+    return new StepSchedule(
+        shape,
+        learningRate,
+        limits.updates(),
+        (long) (limits.seconds() * NANOS_PER_SECOND),
+        isStepped ? settings.get(Keys.MILESTONES) : List.of(),
+        isStepped ? settings.get(Keys.GAMMA) : 1);
   }
 
   private DivergenceSettings divergence() {

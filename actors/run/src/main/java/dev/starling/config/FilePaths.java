@@ -20,7 +20,7 @@ final class FilePaths {
           Map.entry("run.from", Pattern.compile("()(.+)")),
           Map.entry("churn.trace", Pattern.compile("()(.+)")),
           Map.entry("data.split", Pattern.compile("(file:)(.+)")),
-          Map.entry("data.validation", Pattern.compile("()(.+)")),
+          Map.entry("data.validation", Pattern.compile("()(?!none$)(.+)")),
           Map.entry("data.schema", Pattern.compile("()(.+)")),
           Map.entry("data.test", Pattern.compile("()(.+)")),
           Map.entry("cluster.tls.key", Pattern.compile("()(.+)")),

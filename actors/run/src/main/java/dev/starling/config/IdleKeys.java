@@ -272,6 +272,7 @@ final class IdleKeys {
     needs("clock.kind", List.of("natural"), "clock.lead", "clock.spare-slow-nodes");
     needs("divergence.recovery", List.of("restart"), "clock.lead");
     needs("data.placement", List.of("shared"), "data.validation", "data.test");
+    needs("steps.schedule", List.of("multistep"), "steps.milestones", "steps.gamma");
     needs("bounds.enabled", List.of("true"), "bounds.cache");
     when(!run.privacy().isEnabled(), keys("privacy.")).because("privacy.epsilon is 0");
     when(!run.from().isEmpty(), "run.init")

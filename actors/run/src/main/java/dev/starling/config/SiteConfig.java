@@ -81,6 +81,7 @@ public final class SiteConfig {
     }
     boolean isTabular =
         isTabular(new DataPreview(settings).savedModel(text(Keys.FROM)).orElse(text(Keys.MODEL)));
+    refuseValue(Keys.SCHEDULE, "multistep");
     if (!isTabular) {
       refuseValue(Keys.KEEP_BEST, "on");
       refuseValue(Keys.SCHEDULE, ValidationRules.PLATEAU);

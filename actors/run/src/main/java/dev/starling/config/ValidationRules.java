@@ -16,6 +16,7 @@ import static dev.starling.keys.Keys.UPDATES;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.keys.Key;
+import dev.starling.keys.Keys;
 import dev.starling.model.ModelTraits;
 import java.util.function.Function;
 
@@ -45,7 +46,8 @@ final class ValidationRules {
   }
 
   private static Rule<String> ruleOf(Key<String> key, Function<Inputs, Choice<String>> function) {
-    return Rule.of(key, function).reads(SOURCE, UPDATES, MEAN_UPDATES, EPOCHS, DP_EPSILON, STAGES);
+    return Rule.of(key, function)
+        .reads(SOURCE, Keys.VALIDATION, UPDATES, MEAN_UPDATES, EPOCHS, DP_EPSILON, STAGES);
   }
 
   private static Choice<String> schedule(Inputs in) {
@@ -78,6 +80,7 @@ final class ValidationRules {
     return in.stated(UPDATES).isEmpty()
         && in.stated(MEAN_UPDATES).isEmpty()
         && in.get(EPOCHS) == 0
+        && in.data().source().name().validates()
         && !in.isPacedAmongSites()
         && in.get(DP_EPSILON) == 0
         && in.is(STAGES, 1);

@@ -189,7 +189,7 @@ public final class Keys {
                   + " dates=day-first or month-first resolves ambiguous dates. keep=COLUMN keeps a column or Parquet list that"
                   + " would be dropped, and totals=keep keeps rows of totals. classes=K declares a target that is"
                   + " a class index from 0 to K − 1. scale=standard only standardizes, which makes sparse data"
-                  + " dense, and scale=none does not scale. features=N gives the number of features of a LIBSVM"
+                  + " dense, and scale=none does not scale. mean=M&std=S normalizes the pixels of images from [0, 1], to [-1, 1] if both are 0.5. features=N gives the number of features of a LIBSVM"
                   + " file, whose indices may start at 0 or 1.");
 
   public static final Key<String> TARGET =
@@ -246,7 +246,7 @@ public final class Keys {
       text("data.validation", "")
           .help(
               "Validation set of a table: a file with the same columns; held out from the"
-                  + " data if not set.");
+                  + " data if not set. none, for any data, trains on those rows too.");
 
   public static final Key<String> TEST =
       text("data.test", "")
@@ -305,7 +305,7 @@ public final class Keys {
       text("data.split", "auto")
           .help(
               "Partitioning of the training set among the learners: iid, dirichlet:ALPHA (label skew),"
-                  + " shards:K, sorted (by label), ranges (of the first feature), quantity:ALPHA or"
+                  + " equal-dirichlet:ALPHA (with equal sizes), shards:K, sorted (by label), ranges (of the first feature), quantity:ALPHA or"
                   + " copies:Q:SPLIT; or one learner per client: by:COLUMN, or sites for a source with files per"
                   + " client; or file:PATH for your own partitions.",
               "A small ALPHA leaves each learner few classes, which is harder. shards gives each learner K"
@@ -385,12 +385,27 @@ public final class Keys {
                   + " 1) for linear; in proportion less for batches below 32, and a third with anchored-gossip. Among sites with c columns, logistic takes 4/(c + 1), softmax 2/(c + 1) and linear 1/(c + 1)");
 
   public static final Key<String> SCHEDULE =
-      choice("steps.schedule", "auto", "constant", "cosine", "plateau", "warmup-cosine")
+      choice(
+              "steps.schedule",
+              "auto",
+              "constant",
+              "cosine",
+              "plateau",
+              "warmup-cosine",
+              "multistep")
           .help(
-              "Learning-rate schedule: cosine decay to 0 over the run; warmup-cosine, which also raises the rate from 0 over the first 100 updates; constant; or plateau, which holds the rate until the validation loss levels off, and then ends the run with a linear decay.",
+              "Learning-rate schedule: cosine decay to 0 over the run; warmup-cosine, which also raises the rate from 0 over the first 100 updates; multistep, which lowers it at steps.milestones; constant; or plateau, which holds the rate until the validation loss levels off, and then ends the run with a linear decay.",
               "The decay follows the time or the learners' mean number of updates, as far as each learner"
                   + " knows it. At a constant rate, learners with non-IID data keep pulling apart. Under plateau, the limits of the run are only a cap.")
           .auto("cosine", "plateau for the model tabular without a stated length, else cosine");
+
+  public static final Key<List<Double>> MILESTONES =
+      numbers("steps.milestones", "[0.5, 0.75]", "(0, 1)")
+          .help("Shares of the run after which the schedule multistep lowers the learning rate.");
+
+  public static final Key<Double> GAMMA =
+      number("steps.gamma", "0.1", "(0, 1]")
+          .help("Factor on the learning rate at each of steps.milestones.");
 
   public static final Key<Double> MOMENTUM =
       number("steps.momentum", "auto", "[0, " + OptimizerSettings.MAX_MOMENTUM + "]")

@@ -56,10 +56,6 @@ public final class LearningRates {
     double plain = plainDefault(own.rule(), run.data().here().isTable());
     double rate = schedule.initialRate();
     return own.withSchedule(
-        new StepSchedule(
-            schedule.shape(),
-            Math.max(Math.min(rate, plain), rate / MAX_ANCHOR_GAIN),
-            schedule.horizonUpdates(),
-            schedule.horizonNs()));
+        schedule.withInitialRate(Math.max(Math.min(rate, plain), rate / MAX_ANCHOR_GAIN)));
   }
 }

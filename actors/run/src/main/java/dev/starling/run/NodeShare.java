@@ -85,8 +85,7 @@ record NodeShare(
     SourceSpec source = run.data().source();
     return run.data().placement().isLocal()
         ? Screening.ofHeldOut(data)
-        : Screening.of(
-            data, !source.option("validation").isEmpty(), !source.option("test").isEmpty());
+        : Screening.of(data, source.namesFile("validation"), source.namesFile("test"));
   }
 
   private List<ColumnEmbedding> fitEmbeddings(RunDescription run) {

@@ -100,11 +100,7 @@ public record PrivacySettings(
             * clipNorm
             / (meanRows * Math.sqrt(learners));
     return optimizer.withSchedule(
-        new StepSchedule(
-            schedule.shape(),
-            Math.min(schedule.initialRate(), parameterNoise / noisePerRate),
-            schedule.horizonUpdates(),
-            schedule.horizonNs()));
+        schedule.withInitialRate(Math.min(schedule.initialRate(), parameterNoise / noisePerRate)));
   }
 
   /** Rejects what DP-SGD cannot protect, or cannot plan for. */

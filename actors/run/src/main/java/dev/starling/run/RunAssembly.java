@@ -110,10 +110,10 @@ public final class RunAssembly {
     this.from = from;
     this.screening = screening;
     data = share.data().withHeldOut(screening.validation(), share.data().test());
-    curvePart = sampleOf(data.validation(), MAX_CURVE_SAMPLES);
+    curvePart = data.validation().sample(MAX_CURVE_SAMPLES);
     selectionPart =
         description.validatesBySteps()
-            ? sampleOf(data.validation(), ValidationSpacing.MAX_ROWS)
+            ? data.validation().sample(ValidationSpacing.MAX_ROWS)
             : curvePart;
     partitions = share.partitions();
     meanSamples = share.meanSamples();
@@ -640,16 +640,6 @@ public final class RunAssembly {
     return LearnerPlan.of(description, meanSamples, frequencies.of(id), id)
         .withOptimizer(optimizer)
         .withPlainRateFactor(LearningRates.plainFactor(this, optimizer));
-  }
-
-  private static DataSet sampleOf(DataSet part, int most) {
-    if (part.size() <= most) {
-      return part;
-    }
-    int[] rows = new int[most];
-    // Evenly spaced, because a table may be sorted by class or by client.
-    Arrays.setAll(rows, row -> (int) ((long) row * part.size() / most));
-    return part.subset(rows);
   }
 
   /** Creates a pipeline stage, whose replica trains on the partitions of all its stages. */

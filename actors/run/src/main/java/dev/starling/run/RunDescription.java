@@ -113,6 +113,15 @@ public record RunDescription(
           (limits.keepsBest() ? "run.keep-best = on" : "steps.schedule = plateau")
               + " cannot be used with DP-SGD, pipeline stages, or sites that train another model than tabular");
     }
+    boolean needsValidation =
+        limits.keepsBest()
+            || steps.hasPlateauSchedule()
+            || limits.patience() > 0
+            || limits.untilAccuracy() > 0;
+    if (needsValidation && !data.source().validates()) {
+      throw new IllegalArgumentException(
+          "data.validation = none leaves no rows on which run.keep-best, run.patience, run.until or steps.schedule = plateau could decide; remove one of the two");
+    }
     churn.requireFits(learners, limits.seconds());
     if (gossip.isInRounds() && !divergence.restartsFromPush()) {
       throw new IllegalArgumentException(
@@ -398,9 +407,7 @@ public record RunDescription(
       }
       long horizonNs = (long) (limits.seconds() * NANOS);
       return withOptimizer(
-          optimizer.withSchedule(
-              new StepSchedule(
-                  optimizer.schedule().shape(), stepSize(), limits.updates(), horizonNs)));
+          optimizer.withSchedule(optimizer.schedule().withHorizon(limits.updates(), horizonNs)));
     }
 
     private boolean hasPlateauSchedule() {

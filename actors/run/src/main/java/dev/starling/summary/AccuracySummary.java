@@ -1,23 +1,41 @@
 package dev.starling.summary;
 
+import dev.starling.measure.LearnerScore;
+import java.util.Arrays;
+import java.util.List;
+
 /**
  * Test accuracy over learners, each evaluated with its own model.
  *
+ * @param mean null in the summaries of releases up to 0.7.0
  * @param worstSecondsTo80 run time at which the worst learner first reached 0.80 validation
  *     accuracy; null if it never did
  */
-public record AccuracySummary(double min, double median, double max, Double worstSecondsTo80) {
+public record AccuracySummary(
+    double min, double median, double max, Double mean, Double worstSecondsTo80) {
   /** Checks that min, median and max are in order. */
   public AccuracySummary {
     new Spread(min, median, max);
     worstSecondsTo80 = Finite.orNull(worstSecondsTo80);
   }
 
-  /** Returns the section, or null if {@code spread} is null because no learner has an accuracy. */
-  public static AccuracySummary of(Spread spread, Double worstSecondsTo80) {
+  /** Returns the section, or null if no learner has an accuracy. */
+  public static AccuracySummary of(List<LearnerScore> scores, Double worstSecondsTo80) {
+    double[] values =
+        scores.stream()
+            .filter(score -> !score.quarantined())
+            .mapToDouble(LearnerScore::accuracy)
+            .filter(Double::isFinite)
+            .toArray();
+    Spread spread = Spread.of(values);
     return spread == null
         ? null
-        : new AccuracySummary(spread.min(), spread.median(), spread.max(), worstSecondsTo80);
+        : new AccuracySummary(
+            spread.min(),
+            spread.median(),
+            spread.max(),
+            Arrays.stream(values).average().orElseThrow(),
+            worstSecondsTo80);
   }
 
   public Spread spread() {

@@ -32,9 +32,7 @@ public final class RunSummariser {
             && run.checkpoints().isOn()
             && measured.seconds() >= run.checkpoints().quietSeconds();
     return RunSummary.builder(identity(measured, version))
-        .accuracy(
-            AccuracySummary.of(
-                Spread.of(measured.test(), LearnerScore::accuracy), worstSecondsTo80))
+        .accuracy(AccuracySummary.of(measured.test(), worstSecondsTo80))
         .loss(Spread.of(measured.test(), LearnerScore::loss))
         .consensus(new ConsensusSummary(measured.consensusRms()))
         .validation(ValidationSummary.of(measured))

@@ -3,11 +3,13 @@ package dev.starling.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.learning.settings.StepSchedule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +46,30 @@ class LengthRulesTest {
 
     assertThat(steps.schedule()).isEqualTo("warmup-cosine");
     assertThat(steps.optimizer().schedule().horizonUpdates()).isEqualTo(700);
+  }
+
+  @Test
+  void shouldMultiplyTheRateAtEachMilestoneAsMultiStepLr() {
+    List<String> keys =
+        List.of(
+            "steps.schedule=multistep",
+            "run.updates=100",
+            "steps.size=1",
+            "steps.gamma=0.5",
+            "steps.milestones=[0.3, 0.6, 0.8]");
+    StepSchedule schedule =
+        RunConfig.load(Optional.empty(), keys).describe().steps().optimizer().schedule();
+
+    assertThat(IntStream.of(0, 29, 30, 59, 60, 80, 100).mapToDouble(at -> schedule.rateAt(at, 0)))
+        .containsExactly(1.0, 1.0, 0.5, 0.5, 0.25, 0.125, 0.125);
+  }
+
+  @Test
+  void shouldRefuseToStopEarlyWithoutAValidationSet() {
+    List<String> keys = List.of("data.validation=none", "run.patience=3");
+
+    assertThatThrownBy(() -> RunConfig.load(Optional.empty(), keys).describe())
+        .hasMessageContaining("data.validation = none leaves no rows");
   }
 
   @Test

@@ -40,7 +40,7 @@ class RunConfigErrorTest {
         "steps.size = 0 § steps.size must be above 0, was 0",
         "steps.momentum = 1 § steps.momentum must lie in [0, 0.9999], was 1",
         "steps.atomic = maybe § steps.atomic = maybe: must be one of true, false",
-        "steps.schedule = linear § steps.schedule = linear: must be one of constant, cosine, plateau, warmup-cosine",
+        "steps.schedule = linear § steps.schedule = linear: must be one of constant, cosine, plateau, warmup-cosine, multistep",
         "run.init = mine § run.init = mine: must be one of common, own",
         "clock.speeds = [1, fast] § clock.speeds = [1, fast]: must be a list of numbers, such as"
             + " [0.5, 1.5]",
@@ -78,7 +78,7 @@ class RunConfigErrorTest {
         "run.learners = 2e7 § run.learners = 2e7: must be a whole number in [1, 10000000]",
         "clock.speeds = [] § clock.speeds must list at least one number, such as [1]",
         "data.split = dirichle § data.split: unknown split 'dirichle' (did you mean dirichlet?);"
-            + " known: iid, dirichlet:ALPHA, shards:K, sorted, ranges, quantity:ALPHA,"
+            + " known: iid, dirichlet:ALPHA, equal-dirichlet:ALPHA, shards:K, sorted, ranges, quantity:ALPHA,"
             + " copies:Q:SPLIT, by:COLUMN, sites, file:PATH",
         "run.topology = stern § run.topology: there is no topology 'stern' (did you mean"
             + " star?); choose complete, ring, random-regular:K, edges:FILE or another that"

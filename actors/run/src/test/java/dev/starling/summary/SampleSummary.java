@@ -26,7 +26,7 @@ public final class SampleSummary {
             "gossip",
             "complete");
     return RunSummary.builder(run)
-        .accuracy(new AccuracySummary(0.845, 0.852, 0.860, 6.4))
+        .accuracy(new AccuracySummary(0.845, 0.852, 0.860, 0.853, 6.4))
         .loss(new Spread(0.412, 0.433, 0.461))
         .consensus(new ConsensusSummary(0.0021))
         .bounds(new BaselineSummary(0.857, new Spread(0.176, 0.341, 0.521), "accuracy", null, null))

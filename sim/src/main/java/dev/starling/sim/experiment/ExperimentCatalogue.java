@@ -41,14 +41,15 @@ public final class ExperimentCatalogue {
           "stages",
           "groups",
           "staleness-cost",
+          "ring-benchmark",
           "scaling",
           "shortlist",
           "algorithms",
           "algorithms-64");
 
-  /** Experiments that tune learning rates in many long runs. */
+  /** Experiments that make many long runs. */
   private static final List<String> LONG =
-      List.of("scaling", "shortlist", "algorithms", "algorithms-64");
+      List.of("ring-benchmark", "scaling", "shortlist", "algorithms", "algorithms-64");
 
   /**
    * Experiments whose columns have changed since a release, which defined them as in {@code

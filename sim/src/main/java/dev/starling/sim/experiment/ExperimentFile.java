@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  *   <li>{@code refusals}: with {@code end}, a point that cannot be run fails the experiment; with
  *       {@code told}, it is skipped and the results give the reason
  *   <li>{@code arms}: blocks with a {@code label}, which several may share, {@code seed}, {@code
- *       seeds}, and keys that override those of {@code sweep}
+ *       seeds}, {@code reference.METRIC} (a published figure and its source, as text), and keys
+ *       that override those of {@code sweep}
  *   <li>{@code from}: blocks with a learner count, and overrides that apply from that count on
  *   <li>{@code templates}: blocks that are not read, but that arms can share by HOCON substitution
  * </ul>

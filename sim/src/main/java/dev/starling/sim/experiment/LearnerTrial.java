@@ -48,6 +48,10 @@ record LearnerTrial(
           "trial.step-size-factor tunes with the seeds 0, -1 and -2, so seed must be at least 1, was "
               + seed);
     }
+    if (!plan.stepSizes().isEmpty() && !run.data().source().validates()) {
+      throw new IllegalArgumentException(
+          "trial.step-sizes needs a validation set, but data.validation is none");
+    }
     if (plan.method() == TrialMethod.GOSSIP) {
       host.check(plan);
       return;

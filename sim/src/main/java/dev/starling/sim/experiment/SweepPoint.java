@@ -1,6 +1,7 @@
 package dev.starling.sim.experiment;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.math.NumberUtils;
@@ -12,14 +13,16 @@ import org.apache.commons.lang3.math.NumberUtils;
  * @param trial the run to execute
  * @param firstSeed the first of the consecutive seeds
  * @param seeds number of runs; 0 for a theory-only point
+ * @param references figures from elsewhere, such as "85.6 ± 3.0", by the key of their metric
  * @param isOfOtherRelease whether another release of Starling has made the runs
  */
 public record SweepPoint(
-    String arm, Trial trial, long firstSeed, int seeds, boolean isOfOtherRelease) {
-  public SweepPoint(String arm, Trial trial, long firstSeed, int seeds) {
-    this(arm, trial, firstSeed, seeds, false);
-  }
-
+    String arm,
+    Trial trial,
+    long firstSeed,
+    int seeds,
+    Map<String, String> references,
+    boolean isOfOtherRelease) {
   /** Returns whether the runs had a derived learning rate, which may differ from today's. */
   public boolean hasUnknownRate() {
     return isOfOtherRelease

@@ -24,6 +24,7 @@ final class SweepPoints {
   private static final String LABEL = "label";
   private static final String SEED = "seed";
   private static final String SEEDS = "seeds";
+  private static final String REFERENCE = "reference.";
   private static final int MAX_POINTS = 10_000;
 
   private final ExperimentText file;
@@ -70,7 +71,16 @@ final class SweepPoints {
     for (ConfigObject armBlock :
         file.blocks("arms", List.of(ConfigValueFactory.fromMap(Map.of())))) {
       Map<String, ConfigValue> arm = ExperimentText.leaves(armBlock, "");
-      file.requireKnown(arm, plus(engine.known(arm.keySet()), SEED, SEEDS, LABEL), "arms.");
+      List<String> known = plus(engine.known(arm.keySet()), SEED, SEEDS, LABEL);
+      Map<String, String> references = new HashMap<>();
+      for (SweptFigure figure : wanted) {
+        String key = REFERENCE + figure.key();
+        known.add(key);
+        if (arm.containsKey(key)) {
+          references.put(figure.key(), ExperimentText.text(arm.get(key)));
+        }
+      }
+      file.requireKnown(arm, known, "arms.");
       String label = arm.containsKey(LABEL) ? ExperimentText.text(arm.get(LABEL)) : "measured";
       int seeds = file.whole(arm, SEEDS, file.whole(file.root(), SEEDS, 20, 1), 0);
       int seed =
@@ -78,7 +88,7 @@ final class SweepPoints {
               arm, SEED, file.whole(file.root(), SEED, 1, Integer.MIN_VALUE), Integer.MIN_VALUE);
       for (Map<String, ConfigValue> settings : product(sweep, arm)) {
         try {
-          points.add(point(label, settings, rules, seed, seeds));
+          points.add(point(label, references, settings, rules, seed, seeds));
         } catch (RunConfigException refusal) {
           if (!reportsRefusals) {
             throw refusal;
@@ -131,6 +141,7 @@ final class SweepPoints {
 
   private SweepPoint point(
       String label,
+      Map<String, String> references,
       Map<String, ConfigValue> settings,
       List<Map<String, ConfigValue>> rules,
       int seed,
@@ -153,7 +164,9 @@ final class SweepPoints {
         label,
         engine.trial(new PointSettings(chosen, this::place), seed, wanted),
         seed,
-        runs == 0 ? 0 : seedsForAll.orElse(runs));
+        runs == 0 ? 0 : seedsForAll.orElse(runs),
+        references,
+        false);
   }
 
   private List<Map<String, ConfigValue>> product(

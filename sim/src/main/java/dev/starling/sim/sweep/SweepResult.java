@@ -82,6 +82,11 @@ public record SweepResult(
         Double.isNaN(theory) ? StalenessTheory.Kind.NONE : figure.kind(predictions.get(0).kind()));
   }
 
+  /** Returns the figure that the experiment file quotes for comparison; "" if there is none. */
+  public String reference() {
+    return point.references().getOrDefault(figure.key(), "");
+  }
+
   /** Returns whether a run has no value, which leaves the point without a mean. */
   public boolean lacksValue() {
     return runsWithValue < measured.runs();

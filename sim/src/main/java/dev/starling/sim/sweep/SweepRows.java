@@ -151,7 +151,12 @@ public final class SweepRows {
           String arm = point.arm() + (releases.size() > 1 ? " (" + each + ")" : "");
           runs.put(
               new SweepPoint(
-                  arm, point.trial(), point.firstSeed(), results.size(), !each.equals(release)),
+                  arm,
+                  point.trial(),
+                  point.firstSeed(),
+                  results.size(),
+                  point.references(),
+                  !each.equals(release)),
               results);
         }
       }

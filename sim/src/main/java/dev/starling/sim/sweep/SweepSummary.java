@@ -50,7 +50,11 @@ public final class SweepSummary {
                       .learningRate()
                       .filter(any -> !row.point().hasUnknownRate())
                       .map(LearningRate::value)
-                      .orElse(Double.NaN)));
+                      .orElse(Double.NaN)),
+          new ResultColumn<>(
+              "reference",
+              "figure that the experiment file quotes, with its source",
+              SweepResult::reference));
 
   private SweepSummary() {}
 

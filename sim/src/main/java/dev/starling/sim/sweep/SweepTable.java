@@ -18,6 +18,7 @@ public final class SweepTable {
   private final List<SweepKey> varied;
   private final DerivedRates rates;
   private final boolean hasPredictions;
+  private final boolean hasReferences;
   private final List<String> notes = new ArrayList<>();
   private final List<List<String>> cells = new ArrayList<>();
 
@@ -26,6 +27,7 @@ public final class SweepTable {
     this.results = results;
     varied = settings(experiment, results);
     hasPredictions = results.stream().anyMatch(SweepResult::hasPrediction);
+    hasReferences = results.stream().anyMatch(result -> !result.reference().isEmpty());
     if (!hasPredictions) {
       notes.add(
           "These metrics have no analytical prediction for these settings, so the claim is not tested automatically."
@@ -132,6 +134,9 @@ public final class SweepTable {
       header.add("lr");
     }
     header.addAll(List.of("metric", "runs", "measured", "95 % interval"));
+    if (hasReferences) {
+      header.add("reference");
+    }
     if (hasPredictions) {
       header.addAll(List.of("predicted", "kind", "deviation", "verdict"));
     }
@@ -153,6 +158,9 @@ public final class SweepTable {
         Double.isNaN(result.low())
             ? ABSENT
             : number(result.low(), unit) + " … " + figure(result.high(), unit));
+    if (hasReferences) {
+      row.add(result.reference().isEmpty() ? ABSENT : result.reference());
+    }
     if (!hasPredictions) {
       return row;
     }

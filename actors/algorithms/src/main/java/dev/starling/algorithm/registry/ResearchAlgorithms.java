@@ -233,7 +233,7 @@ final class ResearchAlgorithms {
             .sends("degree", YES)
             .needs(GraphRequirement.DOUBLY_STOCHASTIC)
             .with(ROBUST_MIXING)
-            .withSettings(QuasiGlobalMomentum.MOMENTUM),
+            .withSettings(QuasiGlobalMomentum.MOMENTUM, QuasiGlobalMomentum.HEAVY_BALL),
         synchronous(
                 "gradient-tracking",
                 "steps along an estimate of the mean gradient, which is mixed too",

@@ -1,12 +1,13 @@
 package dev.starling.learning.settings;
 
 import dev.starling.check.Check;
+import java.util.List;
 import java.util.Locale;
 
 /**
- * Learning-rate schedule: constant, η = η₀, {@link Shape#PLATEAU}, or cosine annealing without
- * restarts, η = ½·η₀·(1 + cos(π·x)) (Loshchilov and Hutter, "SGDR", ICLR 2017). η is 0 from x = 1
- * on.
+ * Learning-rate schedule: constant, η = η₀, {@link Shape#PLATEAU}, {@link Shape#MULTISTEP}, or
+ * cosine annealing without restarts, η = ½·η₀·(1 + cos(π·x)) (Loshchilov and Hutter, "SGDR", ICLR
+ * 2017). The cosine is 0 from x = 1 on.
  *
  * <p>The progress x is the larger of updates/horizonUpdates, with the learners' mean number of
  * updates, and time/horizonNs. The rate has therefore decayed whichever limit ends the run.
@@ -14,8 +15,15 @@ import java.util.Locale;
  * @param initialRate η₀, above 0
  * @param horizonUpdates updates per learner at which the cosine reaches 0; 0 for none
  * @param horizonNs nanoseconds after the start at which the cosine reaches 0; 0 for none
+ * @param milestones the values of x at which {@link Shape#MULTISTEP} multiplies η by {@code gamma}
  */
-public record StepSchedule(Shape shape, double initialRate, long horizonUpdates, long horizonNs) {
+public record StepSchedule(
+    Shape shape,
+    double initialRate,
+    long horizonUpdates,
+    long horizonNs,
+    List<Double> milestones,
+    double gamma) {
 
   /** The length of the warm-up of {@link Shape#WARMUP_COSINE}. */
   public static final int COSINE_WARMUP_UPDATES = 100;
@@ -41,7 +49,9 @@ public record StepSchedule(Shape shape, double initialRate, long horizonUpdates,
      * {@link #COSINE} times a linear warm-up. Adam's first steps move every weight by the whole
      * rate, which at a high rate leaves a wide ReLU layer almost entirely dead.
      */
-    WARMUP_COSINE;
+    WARMUP_COSINE,
+    /** Piecewise constant, as PyTorch's {@code MultiStepLR}. */
+    MULTISTEP;
 
     /** Returns the shape of a value of {@code steps.schedule}. */
     public static Shape named(String name) {
@@ -60,14 +70,29 @@ public record StepSchedule(Shape shape, double initialRate, long horizonUpdates,
 
   public StepSchedule {
     Check.above("learning rate", initialRate, 0);
+    milestones = List.copyOf(milestones);
     if (horizonUpdates < 0 || horizonNs < 0) {
       throw new IllegalArgumentException(
           "a horizon must not be negative: " + horizonUpdates + " updates, " + horizonNs + " ns");
     }
-    if (shape.isCosine() && horizonUpdates == 0 && horizonNs == 0) {
+    if ((shape.isCosine() || shape == Shape.MULTISTEP) && horizonUpdates == 0 && horizonNs == 0) {
       throw new IllegalArgumentException(
-          "a cosine schedule needs the length of the run: limit its updates or its time, or use a constant learning rate");
+          "a %s schedule needs the length of the run: limit its updates or its time, or use a constant learning rate"
+              .formatted(shape.text()));
     }
+  }
+
+  /** Creates a schedule without milestones. */
+  public StepSchedule(Shape shape, double initialRate, long horizonUpdates, long horizonNs) {
+    this(shape, initialRate, horizonUpdates, horizonNs, List.of(), 1);
+  }
+
+  public StepSchedule withInitialRate(double rate) {
+    return new StepSchedule(shape, rate, horizonUpdates, horizonNs, milestones, gamma);
+  }
+
+  public StepSchedule withHorizon(long updates, long ns) {
+    return new StepSchedule(shape, initialRate, updates, ns, milestones, gamma);
   }
 
   public static StepSchedule constant(double rate) {
@@ -85,6 +110,12 @@ public record StepSchedule(Shape shape, double initialRate, long horizonUpdates,
       return initialRate * Math.max(0, Math.min(1, ramp));
     }
     double rate = initialRate;
+    if (shape == Shape.MULTISTEP) {
+      for (int i = 0; i < milestones.size(); i++) {
+        rate *= progress >= milestones.get(i) ? gamma : 1;
+      }
+      return rate;
+    }
     if (shape == Shape.WARMUP_COSINE) {
       rate *= Math.min(1, (updates + 1) / COSINE_WARMUP_UPDATES);
     }

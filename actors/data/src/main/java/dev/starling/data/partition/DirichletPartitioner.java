@@ -20,30 +20,25 @@ record DirichletPartitioner(double alpha) implements Partitioner.Strategy {
 
   @Override
   public int[][] assign(DataSet train, int learners, RandomStream random) {
-    int[] rows = RowOrder.byTarget(train, random);
     int[][] assigned = new int[learners][0];
-    int groups = train.classes() == 0 ? Math.min(TARGET_GROUPS, rows.length) : train.classes();
-    int from = 0;
-    for (int group = 0; group < groups; group++) {
-      int to = groupEnd(train, rows, group, groups, from);
-      int[] members = Arrays.copyOfRange(rows, from, to);
-      int[][] cut = DirichletShares.cut(members, learners, alpha, random);
-      for (int learner = 0; learner < learners; learner++) {
-        assigned[learner] = ArrayUtils.addAll(assigned[learner], cut[learner]);
-      }
-      from = to;
+    for (int[] members : classesOf(train, RowOrder.shuffled(train.size(), random))) {
+      append(DirichletShares.cut(members, learners, alpha, random), assigned);
     }
     return assigned;
   }
 
-  private static int groupEnd(DataSet train, int[] rows, int group, int groups, int from) {
+  static void append(int[][] more, int[][] assigned) {
+    Arrays.setAll(assigned, learner -> ArrayUtils.addAll(assigned[learner], more[learner]));
+  }
+
+  /** Returns those of {@code rows} that belong to each class or quantile. */
+  static int[][] classesOf(DataSet train, int[] rows) {
+    int[] sorted = RowOrder.by(train::target, rows);
     if (train.classes() == 0) {
-      return (int) ((long) rows.length * (group + 1) / groups);
+      return RowOrder.pieces(sorted, Math.min(TARGET_GROUPS, rows.length));
     }
-    int end = from;
-    while (end < rows.length && train.target(rows[end]) == group) {
-      end++;
-    }
-    return end;
+    int[] sizes = new int[train.classes()];
+    Arrays.stream(rows).forEach(row -> sizes[(int) train.target(row)]++);
+    return DirichletShares.cut(sorted, sizes);
   }
 }

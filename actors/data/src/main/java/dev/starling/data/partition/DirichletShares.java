@@ -16,6 +16,20 @@ final class DirichletShares {
    * row.
    */
   static int[][] cut(int[] rows, int learners, double alpha, RandomStream random) {
+    return cut(rows, sizes(rows.length, learners, alpha, random));
+  }
+
+  /** Splits {@code rows} into contiguous ranges of the given lengths. */
+  static int[][] cut(int[] rows, int[] sizes) {
+    int[][] cut = new int[sizes.length][];
+    for (int learner = 0, from = 0; learner < sizes.length; from += sizes[learner++]) {
+      cut[learner] = Arrays.copyOfRange(rows, from, from + sizes[learner]);
+    }
+    return cut;
+  }
+
+  /** Draws the lengths of {@link #cut}, which sum to {@code rows}. */
+  static int[] sizes(int rows, int learners, double alpha, RandomStream random) {
     double[] shares = new double[learners];
     double sum = 0;
     for (int learner = 0; learner < learners; learner++) {
@@ -25,17 +39,17 @@ final class DirichletShares {
     if (sum == 0 || sum == Double.POSITIVE_INFINITY) {
       sum = limit(alpha, shares, random);
     }
-    int[][] cut = new int[learners][];
+    int[] sizes = new int[learners];
     double upTo = 0;
     int from = 0;
     for (int learner = 0; learner < learners; learner++) {
       upTo += shares[learner];
       boolean last = learner == learners - 1;
-      int to = last ? rows.length : (int) Math.round(rows.length * Math.min(1, upTo / sum));
-      cut[learner] = Arrays.copyOfRange(rows, from, to);
+      int to = last ? rows : (int) Math.round(rows * Math.min(1, upTo / sum));
+      sizes[learner] = to - from;
       from = to;
     }
-    return cut;
+    return sizes;
   }
 
   /**

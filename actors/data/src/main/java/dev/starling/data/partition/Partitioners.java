@@ -12,6 +12,7 @@ import java.util.function.ToDoubleFunction;
  * <pre>
  * iid               equal random shares
  * dirichlet:ALPHA   Dirichlet proportions per class: label skew, unequal sizes
+ * equal-dirichlet:ALPHA   the same label skew, with equal sizes
  * shards:K          K shards of the label-sorted samples per learner: few classes each
  * sorted            one shard each, in label and learner order: neighbours hold similar labels
  * ranges            one shard each, sorted (stably) by the first feature: neighbours hold
@@ -28,6 +29,7 @@ public final class Partitioners {
       List.of(
           "iid",
           "dirichlet:ALPHA",
+          "equal-dirichlet:ALPHA",
           "shards:K",
           "sorted",
           "ranges",
@@ -60,6 +62,8 @@ public final class Partitioners {
       case "sorted" -> new Partitioner(bare(spec, argument), new ShardPartitioner(1, false));
       case "ranges" -> new Partitioner(bare(spec, argument), Partitioners::ranges);
       case "dirichlet" -> new Partitioner(spec, new DirichletPartitioner(alpha(spec, argument)));
+      case "equal-dirichlet" ->
+          new Partitioner(spec, new EqualDirichletPartitioner(alpha(spec, argument)));
       case "quantity" -> new Partitioner(spec, quantitySkew(alpha(spec, argument)));
       case "shards" -> new Partitioner(spec, new ShardPartitioner(shards(spec, argument), true));
       case "copies" -> copies(spec, argument);

@@ -27,7 +27,7 @@ final class RowOrder {
   }
 
   /** Returns {@code rows} stably sorted by {@code value}. */
-  private static int[] by(IntToDoubleFunction value, int[] rows) {
+  static int[] by(IntToDoubleFunction value, int[] rows) {
     long[] keys = new long[rows.length];
     for (int i = 0; i < keys.length; i++) {
       // Sort one primitive long per row: the value in the high bits, the position in the low bits.

@@ -101,9 +101,11 @@ public final class SampleReader {
       List<String> notes) {
     SampleReader reader = new SampleReader(file, partOf, 3, 0);
     DataSchema schema = reader.read(known, isScaled);
+    DataSet train = reader.weighted(reader.part(0, " train", schema));
+    OtherPart drawn = any -> reader.sizes[1] == 0 ? train : reader.part(1, " validation", schema);
     return new DataSplit(
-        reader.weighted(reader.part(0, " train", schema)),
-        validation == null ? reader.part(1, " validation", schema) : validation.read(schema),
+        train,
+        (validation == null ? drawn : validation).read(schema),
         test == null ? reader.part(2, " test", schema) : test.read(schema),
         schema,
         withScalingNotes(notes, schema));

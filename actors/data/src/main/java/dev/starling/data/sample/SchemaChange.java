@@ -20,9 +20,12 @@ public final class SchemaChange {
    */
   public static DataSplit of(DataSplit data, DataSchema schema) {
     requireAlike(data.test(), schema);
+    DataSet train = changed(data.train(), data.schema(), schema);
     return new DataSplit(
-            changed(data.train(), data.schema(), schema),
-            changed(data.validation(), data.schema(), schema),
+            train,
+            data.validation() == data.train()
+                ? train
+                : changed(data.validation(), data.schema(), schema),
             changed(data.test(), data.schema(), schema),
             schema,
             data.notes())

@@ -193,7 +193,7 @@ public final class DataSource {
       if (option.getValue().isEmpty() || named.has(option.getKey())) {
         continue;
       }
-      if (!isTable()) {
+      if (!isTable() && !option.equals(Map.entry("validation", SourceSpec.NO_VALIDATION))) {
         throw new DataException(
             "'%s' is not a table, and %s applies only to tables".formatted(named, option.getKey()));
       }
@@ -244,7 +244,7 @@ public final class DataSource {
   /** Returns the pipes among the files that the source names. Reads no file content. */
   public List<Path> pipes() {
     Stream<Path> others =
-        Stream.of("validation", "test").filter(named::has).map(named::option).map(Path::of);
+        Stream.of("validation", "test").filter(named::namesFile).map(named::option).map(Path::of);
     return isTable()
         ? Stream.concat(Stream.of(path()), others).filter(Pipes::isPipe).toList()
         : List.of();

@@ -17,7 +17,9 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Loads a data set from its data source name:
@@ -52,10 +54,10 @@ import java.util.function.Consumer;
  * <p>Numeric features from files and regression targets are standardized to mean 0 and standard
  * deviation 1 over the training set, and <em>losses are in these units</em>: half the squared
  * error, relative to the target's variance, so always predicting the mean gives 0.5. {@code
- * scale=none} disables this. Images are only scaled to [0, 1].
+ * scale=none} disables this. Images are scaled to [0, 1], and then by {@code ?mean=M&std=S}.
  *
  * <p>A predefined test set is kept. The seed determines the other held-out samples and the
- * synthetic data.
+ * synthetic data. Any source takes {@code validation=none}.
  */
 public final class DataSources {
   private static final List<String> NAMES =
@@ -73,6 +75,7 @@ public final class DataSources {
           "synthetic:teacher",
           "synthetic:two-means");
 
+  private static final int STAND_IN_ROWS = 1_000;
   private static final PreviewCache PREVIEWS = new PreviewCache();
 
   private DataSources() {}
@@ -110,13 +113,13 @@ public final class DataSources {
    */
   public static DataSplit open(DataSource source, long seed, DataSchema known, byte[] setOfRow) {
     if (source.kind() == SourceKind.DATASET) {
-      return DatasetFile.open(source.spec(), seed, known);
+      return withStandIn(source, DatasetFile.open(source.spec(), seed, known));
     }
     if (known == null) {
       return PREVIEWS.take(source, seed, () -> read(source, seed));
     }
     return source.kind().hasRows()
-        ? FileSplit.read(source, seed, known, setOfRow)
+        ? withStandIn(source, FileSplit.read(source, seed, known, setOfRow))
         : SchemaChange.of(read(source, seed), known);
   }
 
@@ -166,17 +169,36 @@ public final class DataSources {
   private static DataSplit read(DataSource source, long seed) {
     SourceSpec spec = source.spec();
     if (!spec.kind().namesFiles() && spec.kind() != SourceKind.SYNTHETIC) {
-      spec.requireBare();
+      if (!spec.argument().isEmpty()) {
+        throw spec.refused("a bundled data set takes no argument");
+      }
+      spec.requireOptionsAmong(new TreeSet<>(List.of("mean", "std")));
     }
-    return switch (spec.kind()) {
-      case FASHION_MINI -> FashionMnist.openMini(seed);
-      case DIGITS -> Digits.open(seed);
-      case FASHION_MNIST -> FashionMnist.open(seed);
-      case SYNTHETIC -> SyntheticData.open(spec, seed);
-      case IMAGES -> IdxFolder.open(spec, seed);
-      case DATASET -> DatasetFile.open(spec, seed, null);
-      case TABLE, LIBSVM, PATH -> FileSamples.split(source, seed);
-    };
+    boolean validates = spec.validates();
+    DataSplit data =
+        switch (spec.kind()) {
+          case FASHION_MINI -> IdxFolder.normalized(spec, FashionMnist.openMini(seed, validates));
+          case DIGITS -> IdxFolder.normalized(spec, Digits.open(seed, validates));
+          case FASHION_MNIST -> IdxFolder.normalized(spec, FashionMnist.open(seed, validates));
+          case SYNTHETIC -> SyntheticData.open(spec, seed);
+          case IMAGES -> IdxFolder.normalized(spec, IdxFolder.open(spec, seed));
+          case DATASET -> DatasetFile.open(spec, seed, null);
+          case TABLE, LIBSVM, PATH -> FileSamples.split(source, seed);
+        };
+    return withStandIn(source, data);
+  }
+
+  /** Without a validation set, training rows give the learning curves. The test set never does. */
+  private static DataSplit withStandIn(DataSource source, DataSplit data) {
+    if (source.name().validates()) {
+      return data;
+    }
+    DataSet rows = data.train().sample(STAND_IN_ROWS);
+    String note =
+        "no validation set: the validation scores are those of %,d training rows"
+            .formatted(rows.size());
+    return data.withHeldOut(rows, data.test())
+        .withNotes(Stream.concat(data.notes().stream(), Stream.of(note)).toList());
   }
 
   static InputStream resource(String name) throws IOException {

@@ -108,15 +108,17 @@ final class DatasetFile {
     DatasetFile file = new DatasetFile(source, known);
     Header sizes = file.header;
     DataSchema schema = known == null ? file.schema() : known;
+    boolean drawsValidation = sizes.validation == 0 && source.validates();
     byte[] setOfRow =
-        HoldOut.parts(source.text(), sizes.train, seed, sizes.validation == 0, sizes.test == 0);
+        HoldOut.parts(source.text(), sizes.train, seed, drawsValidation, sizes.test == 0);
     int firstTest = sizes.train + sizes.validation;
     int[] validation =
         sizes.validation == 0 ? HoldOut.rowsOf(1, setOfRow) : range(sizes.train, firstTest);
     int[] test = sizes.test == 0 ? HoldOut.rowsOf(2, setOfRow) : range(firstTest, sizes.rows());
+    DataSet train = file.labelled(" train", HoldOut.rowsOf(0, setOfRow), schema.target());
     return new DataSplit(
-            file.labelled(" train", HoldOut.rowsOf(0, setOfRow), schema.target()),
-            file.labelled(" validation", validation, schema.target()),
+            train,
+            source.validates() ? file.labelled(" validation", validation, schema.target()) : train,
             file.labelled(" test", test, schema.target()),
             schema)
         .withSourceRows(SourceRows.of(setOfRow));

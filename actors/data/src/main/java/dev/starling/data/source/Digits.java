@@ -22,12 +22,13 @@ final class Digits {
 
   private Digits() {}
 
-  static DataSplit open(long seed) {
+  static DataSplit open(long seed, boolean validates) {
     DataSet all = read();
-    byte[] partOf = HoldOut.parts(NAME, all.size(), seed, true, true);
+    byte[] partOf = HoldOut.parts(NAME, all.size(), seed, validates, true);
+    DataSet train = all.subset(NAME + " train", HoldOut.rowsOf(0, partOf));
     return new DataSplit(
-            all.subset(NAME + " train", HoldOut.rowsOf(0, partOf)),
-            all.subset(NAME + " validation", HoldOut.rowsOf(1, partOf)),
+            train,
+            validates ? all.subset(NAME + " validation", HoldOut.rowsOf(1, partOf)) : train,
             all.subset(NAME + " test", HoldOut.rowsOf(2, partOf)),
             IdxFolder.pixels(PIXELS, BRIGHTEST, CLASSES))
         .withSourceRows(SourceRows.of(partOf));

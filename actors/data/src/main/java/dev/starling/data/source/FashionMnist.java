@@ -37,21 +37,25 @@ final class FashionMnist {
   private FashionMnist() {}
 
   /** Loads the embedded subset. */
-  static DataSplit openMini(long seed) {
+  static DataSplit openMini(long seed, boolean validates) {
     return named(
         IdxFolder.read(
-            MINI, file -> DataSources.resource(MINI + "/" + file + ".gz"), CLASSES, seed));
+            MINI,
+            file -> DataSources.resource(MINI + "/" + file + ".gz"),
+            CLASSES,
+            seed,
+            validates));
   }
 
-  static DataSplit open(long seed) {
-    return open(placesToLook(), seed);
+  static DataSplit open(long seed, boolean validates) {
+    return open(placesToLook(), seed, validates);
   }
 
   /** Loads the data set from the first of {@code places} that has it. */
-  static DataSplit open(List<Path> places, long seed) {
+  static DataSplit open(List<Path> places, long seed, boolean validates) {
     for (Path place : places) {
       if (IdxFolder.isPresent(place)) {
-        return named(IdxFolder.read(FOLDER, place, CLASSES, seed));
+        return named(IdxFolder.read(FOLDER, place, CLASSES, seed, validates));
       }
     }
     throw new DataException(

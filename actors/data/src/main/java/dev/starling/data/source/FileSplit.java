@@ -121,7 +121,7 @@ final class FileSplit {
     testClients = select(clients, parts, StratifiedHoldOut.TEST);
     boolean isScaled = known == null && FileSamples.isScaled(source);
     DataSplit data = SampleReader.split(file, parts, known, isScaled, validation, test, notes);
-    if (validation == null && reading.has(ReadingRule.WEIGHTED_VALIDATION)) {
+    if (validation == null && source.validates() && reading.has(ReadingRule.WEIGHTED_VALIDATION)) {
       DataSet weighted =
           SampleWeights.ofHeldOut(data.validation(), file, parts, StratifiedHoldOut.VALIDATION);
       data = data.withHeldOut(weighted, data.test());

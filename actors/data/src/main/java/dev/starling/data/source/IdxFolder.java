@@ -10,12 +10,14 @@ import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
 import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.sample.HoldOut;
+import dev.starling.data.sample.SchemaChange;
 import dev.starling.data.text.DataFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -29,6 +31,7 @@ final class IdxFolder {
   static final String TEST_LABELS = "t10k-labels-idx1-ubyte";
 
   static final int BRIGHTEST = 255;
+  private static final double MIN_DEVIATION = 0.001;
   private static final float[] BRIGHTNESS = new float[BRIGHTEST + 1];
 
   static {
@@ -60,11 +63,16 @@ final class IdxFolder {
 
   /** Reads the folder that a source names. */
   static DataSplit open(SourceSpec source, long seed) {
-    source.requireOptionsAmong(Set.of("classes", ReadingVersion.OPTION));
+    source.requireOptionsAmong(Set.of("classes", "mean", "std", ReadingVersion.OPTION));
     int classes = source.whole("classes", 0, 2);
     Path folder = source.path();
     Path last = folder.toAbsolutePath().normalize().getFileName();
-    return read(last == null ? folder.toString() : last.toString(), folder, classes, seed);
+    return read(
+        last == null ? folder.toString() : last.toString(),
+        folder,
+        classes,
+        seed,
+        source.validates());
   }
 
   /**
@@ -73,16 +81,17 @@ final class IdxFolder {
    * @param classes the number of classes, or 0 to infer it from the training labels, which must
    *     then include every class from 0 to the largest
    */
-  static DataSplit read(String name, Path folder, int classes, long seed) {
+  static DataSplit read(String name, Path folder, int classes, long seed, boolean validates) {
     if (!Files.isDirectory(folder)) {
       throw new DataException(
           "%s is not a folder; expected a folder with the four IDX files (%s[.gz] and so on)"
               .formatted(folder, TRAIN_IMAGES));
     }
-    return read(name, fileName -> DataFile.open(require(folder, fileName)), classes, seed);
+    return read(
+        name, fileName -> DataFile.open(require(folder, fileName)), classes, seed, validates);
   }
 
-  static DataSplit read(String name, Opener opener, int classes, long seed) {
+  static DataSplit read(String name, Opener opener, int classes, long seed, boolean validates) {
     IdxArray trainImages = array(opener, name, TRAIN_IMAGES, IdxArray.IMAGE_DIMENSIONS);
     IdxArray trainLabels = array(opener, name, TRAIN_LABELS, IdxArray.LABEL_DIMENSIONS);
     IdxArray testImages = array(opener, name, TEST_IMAGES, IdxArray.IMAGE_DIMENSIONS);
@@ -90,13 +99,24 @@ final class IdxFolder {
     int known = classes > 0 ? classes : classesOf(name + "/" + TRAIN_LABELS, trainLabels);
     requireLabels(name + "/" + TRAIN_LABELS, trainImages, trainLabels, known);
     requireLabels(name + "/" + TEST_LABELS, testImages, testLabels, known);
-    byte[] parts = HoldOut.trainAndValidationParts(name, trainImages.count(), seed);
+    byte[] parts =
+        validates
+            ? HoldOut.trainAndValidationParts(name, trainImages.count(), seed)
+            : new byte[trainImages.count()];
     int[] testRows = IntStream.range(0, testImages.count()).toArray();
     try {
-      return new DataSplit(
-              dataSet(name + " train", trainImages, trainLabels, HoldOut.rowsOf(0, parts), known),
+      IntFunction<DataSet> set =
+          part ->
               dataSet(
-                  name + " validation", trainImages, trainLabels, HoldOut.rowsOf(1, parts), known),
+                  name + (part == 0 ? " train" : " validation"),
+                  trainImages,
+                  trainLabels,
+                  HoldOut.rowsOf(part, parts),
+                  known);
+      DataSet train = set.apply(0);
+      return new DataSplit(
+              train,
+              validates ? set.apply(1) : train,
               dataSet(name + " test", testImages, testLabels, testRows, known),
               pixels(trainImages.itemLength(), BRIGHTEST, known))
           .withSourceRows(SourceRows.of(parts));
@@ -110,10 +130,23 @@ final class IdxFolder {
     return DataSchema.ofNumbers("pixel", count, new Scale(0, brightest), Target.unnamed(classes));
   }
 
+  /** Applies the options {@code mean} and {@code std}, as torchvision's {@code Normalize} does. */
+  static DataSplit normalized(SourceSpec source, DataSplit images) {
+    if (!source.has("mean") && !source.has("std")) {
+      return images;
+    }
+    double brightest = images.schema().scales().get(0).deviation();
+    Scale scale =
+        new Scale(
+            brightest * source.number("mean", 0, 0),
+            brightest * source.number("std", 1, MIN_DEVIATION));
+    return SchemaChange.of(images, images.schema().rescaled(pixel -> scale, Scale.NONE));
+  }
+
   /**
    * Reads one image file and its label file.
    *
-   * @param classes as for {@link #read(String, Path, int, long)}
+   * @param classes as for {@link #read(String, Path, int, long, boolean)}
    */
   static DataSet readPair(Path folder, String imagesName, String labelsName, int classes) {
     String name = folder.toString();

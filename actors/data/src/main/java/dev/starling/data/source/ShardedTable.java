@@ -104,6 +104,9 @@ public final class ShardedTable {
         || source.isLibsvm()) {
       return Optional.of("one table in a file or in part files, and not in LIBSVM format");
     }
+    if (!source.name().validates()) {
+      return Optional.of("a validation set");
+    }
     if (hasHoldOutOption(source.name())
         && source.missingFiles().isEmpty()
         && heldOutFiles(source.spec()).map(DataSource::new).anyMatch(DataSource::hasClients)) {

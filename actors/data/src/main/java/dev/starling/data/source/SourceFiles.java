@@ -25,7 +25,7 @@ public final class SourceFiles {
   /** Returns the names of the inputs of a source that names files. */
   public static List<String> inputsOf(SourceSpec source) {
     return Stream.of(DATA, "validation", "test")
-        .filter(input -> input.equals(DATA) || !source.option(input).isEmpty())
+        .filter(input -> input.equals(DATA) || source.namesFile(input))
         .toList();
   }
 
@@ -33,7 +33,7 @@ public final class SourceFiles {
    * Returns the files that loading an input reads on this machine, by relative names that begin
    * with the name of its file or folder.
    *
-   * @throws DataException if the data do not exist
+   * @throws dev.starling.data.DataException if the data do not exist
    */
   public static Map<String, Path> of(DataSource data, String input) {
     DataSource source = input.equals(DATA) ? data : new DataSource(data.spec().beside(input));

@@ -2,11 +2,13 @@ package dev.starling.data.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
 import dev.starling.data.source.DataSources;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +27,8 @@ class PartitionersTest {
         "dirichlet:0.1",
         "dirichlet:1e-6",
         "dirichlet:1e300",
+        "equal-dirichlet:0.1",
+        "equal-dirichlet:1e300",
         "shards:2",
         "sorted",
         "quantity:0.05",
@@ -47,6 +51,31 @@ class PartitionersTest {
 
     assertThat(partitioner.partition(CLASSES, 8, SEED).fingerprint()).isEqualTo(fingerprint);
     assertThat(partitioner.partition(CLASSES, 8, SEED + 1).fingerprint()).isNotEqualTo(fingerprint);
+  }
+
+  // The mean share of a learner's largest class, over 50 seeds of a NumPy transcription of the
+  // procedure of Aketi et al. 2023.
+  @ParameterizedTest
+  @CsvSource({"0.1, 0.55", "0.01, 0.74"})
+  void shouldDealEqualSizesWithThePublishedSkew(double alpha, double largestShare) {
+    DataSet train = labelled(6_000, 10);
+    int largest = 0;
+    for (int seed = 0; seed < 20; seed++) {
+      Partitions partitions =
+          Partitioners.parse("equal-dirichlet:" + alpha).partition(train, 16, seed);
+      for (int learner = 0; learner < 16; learner++) {
+        assertThat(partitions.size(learner)).isEqualTo(375);
+        largest += Arrays.stream(partitions.classCounts(learner)).max().orElseThrow();
+      }
+    }
+    assertThat(largest / (20 * 6_000.0)).isCloseTo(largestShare, within(0.04));
+  }
+
+  @Test
+  void shouldDealEqualSizesWhereNoDrawFillsEveryLearner() {
+    Partitions partitions =
+        Partitioners.parse("equal-dirichlet:1e-9").partition(labelled(1_000, 2), 10, SEED);
+    assertThat(IntStream.range(0, 10).map(partitions::size)).containsOnly(100);
   }
 
   // Recorded from this code: when it changes, published seeds no longer give the same experiments.

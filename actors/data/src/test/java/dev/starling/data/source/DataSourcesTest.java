@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,40 @@ class DataSourcesTest {
 
     requireParts(split, 5_400, 600, 1_000, 196, 10);
     requireSpan(split.train(), 0, 1);
+  }
+
+  @Test
+  void shouldNormalizePixelsAndTrainOnAllImages() {
+    DataSplit split = DataSources.open("fashion-mini?mean=0.5&std=0.5&validation=none", SEED);
+
+    requireParts(split, 6_000, 1_000, 1_000, 196, 10);
+    requireSpan(split.train(), -1, 1);
+    requireSpan(split.test(), -1, 1);
+    assertThat(split.schema().scales().get(0).apply(255)).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"digits", "synthetic:sine", "t.csv", "t.svm"})
+  void shouldScoreTrainingRowsAndKeepTheTestSetWithoutAValidationSet(
+      String name, @TempDir Path folder) throws IOException {
+    Files.write(
+        folder.resolve("t.csv"),
+        IntStream.range(0, 100).mapToObj(row -> row * 37 % 101 + ".5," + row % 2).toList());
+    Files.write(
+        folder.resolve("t.svm"),
+        IntStream.range(0, 100)
+            .mapToObj(row -> row % 2 + " " + (1 + row % 30) + ":" + (row + 1))
+            .toList());
+    String source = name.startsWith("t.") ? folder.resolve(name).toString() : name;
+    DataSplit usual = DataSources.open(source, SEED);
+
+    DataSplit all = DataSources.open(source + "?validation=none", SEED);
+
+    int freed = name.startsWith("synthetic") ? 0 : usual.validation().size();
+    assertThat(all.train().size()).isEqualTo(usual.train().size() + freed);
+    assertThat(all.test().size()).isEqualTo(usual.test().size());
+    assertThat(all.validation().size()).isEqualTo(Math.min(1_000, all.train().size()));
+    assertThat(all.notes()).last().asString().startsWith("no validation set");
   }
 
   @Test
@@ -91,8 +126,8 @@ class DataSourcesTest {
     "dir/prices.csv, unknown data 'dir/prices.csv': no such file or built-in data set; known: ",
     "cifar-10, unknown data 'cifar-10': no such file or built-in data set; known: ",
     "synthetic:sin, unknown synthetic data 'sin' (did you mean sine?); known: linear",
-    "digits:2, data 'digits:2': digits takes no argument",
-    "digits?x=1, data 'digits?x=1': digits takes no options",
+    "digits:2, data 'digits:2': a bundled data set takes no argument",
+    "digits?x=1, 'data ''digits?x=1'': unknown option ''x''; known: mean, std'",
     "csv:, data 'csv:' names no file or folder after 'csv:'",
     "csv:f?tagret=y, data 'csv:f?tagret=y': unknown option 'tagret' (did you mean target?)",
     "csv:f?target=y&&x=1, data 'csv:f?target=y&&x=1': '' is not an option",

@@ -17,7 +17,7 @@ class FashionMnistTest {
 
   @Test
   void shouldSayInOneLineHowToGetIt(@TempDir Path empty) {
-    assertThatThrownBy(() -> FashionMnist.open(List.of(empty), 7))
+    assertThatThrownBy(() -> FashionMnist.open(List.of(empty), 7, true))
         .isInstanceOf(DataException.class)
         .hasMessage(
             "Fashion-MNIST is not installed: run 'apt-get install dataset-fashion-mnist', or name"
@@ -30,7 +30,7 @@ class FashionMnistTest {
   void shouldTakeTheFirstPlaceThatHoldsIt(@TempDir Path empty) {
     assumeThat(INSTALLED).as("needs dataset-fashion-mnist").isDirectory();
 
-    DataSplit split = FashionMnist.open(List.of(empty, INSTALLED), 7);
+    DataSplit split = FashionMnist.open(List.of(empty, INSTALLED), 7, true);
 
     assertThat(split.train().size()).isEqualTo(54_000);
     assertThat(split.validation().size()).isEqualTo(6_000);

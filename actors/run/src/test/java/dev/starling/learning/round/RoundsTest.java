@@ -73,6 +73,16 @@ class RoundsTest {
   }
 
   @Test
+  void shouldFollowTheBenchmarksRuleWithTheHeavyBall() {
+    // W·x after ten times z = W·x, m ← 0.9·m + g(z) − (z − x)/γ, x ← x − γ·m, which is the form in
+    // aparna-aketi/global_update_tracking.
+    AlgorithmSettings heavy =
+        TestSettings.with(TestSettings.of("qg-dmsgd", 1, 1, 0.9), "heavy-ball", 1);
+    assertThat(after(10, heavy, 0.1, 0))
+        .containsExactly(new double[] {3.079701, 3.006944, 3.177579, 3.348214, 3.275457}, ROUNDING);
+  }
+
+  @Test
   void shouldDriftApartBetweenTwoMeansAndMeetInEach() {
     AlgorithmSettings fifth = TestSettings.of("local-sgd", 5, 1, 0);
     // Four steps after a mean: (1 − 0.9⁴)·max|c_i − 2|.

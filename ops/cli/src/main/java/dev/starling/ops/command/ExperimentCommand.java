@@ -49,6 +49,7 @@ import picocli.CommandLine.Parameters;
       "                          an experiment defaults to gossip and to 16 learners",
       "  arms                    curves that differ in several keys, each with a label, and",
       "                          optionally with its own seed and seeds",
+      "  reference.METRIC        in an arm, a published figure and its source, for the tables",
       "  from                    other settings, such as shorter runs, for many learners",
       "  ranking                 ranks the arms for each value of this key, with one panel for",
       "                          each value of the key that across names",

@@ -42,7 +42,7 @@ class BaselineVerdictTest {
   void shouldNotFailAWeightedRunByItsPlainAccuracy() {
     RunSummary run =
         SampleSummary.whole().toBuilder()
-            .accuracy(new AccuracySummary(0.3, 0.3, 0.3, null))
+            .accuracy(new AccuracySummary(0.3, 0.3, 0.3, null, null))
             .weighted(new WeightedScore(0.5, 0.69))
             .build();
 
@@ -127,7 +127,7 @@ class BaselineVerdictTest {
   private static BaselineVerdict ofWorst(double worst, BaselineSummary bounds) {
     return BaselineVerdict.of(
         RunSummary.builder(SampleSummary.whole().run())
-            .accuracy(new AccuracySummary(worst, 0.9, 0.9, null))
+            .accuracy(new AccuracySummary(worst, 0.9, 0.9, null, null))
             .bounds(bounds)
             .build());
   }

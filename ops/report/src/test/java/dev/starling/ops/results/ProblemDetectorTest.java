@@ -458,7 +458,7 @@ class ProblemDetectorTest {
   private static RunSummary ofAccuracy(double worst, double median) {
     return with(
         SampleSummary.whole().toBuilder()
-            .accuracy(new AccuracySummary(worst, median, median, null))
+            .accuracy(new AccuracySummary(worst, median, median, null, null))
             .loss(BAD_LOSS)
             .bounds(null)
             .build(),

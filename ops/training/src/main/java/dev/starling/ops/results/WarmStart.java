@@ -45,7 +45,11 @@ final class WarmStart {
     trained = earlier.flatMap(WarmStart::readRows);
     hasSameData =
         earlier.filter(run -> TrainedData.isSame(run.versions(), fingerprint)).isPresent();
-    validationShare = trained.map(rows -> rows.shareOf(assembly.data().validation())).orElse(0.0);
+    validationShare =
+        trained
+            .filter(any -> validates())
+            .map(rows -> rows.shareOf(assembly.data().validation()))
+            .orElse(0.0);
     testShare = trained.map(rows -> rows.shareOf(assembly.data().test())).orElse(0.0);
   }
 
@@ -93,10 +97,15 @@ final class WarmStart {
    * they may stem from the start model's domain.
    */
   boolean isClearlyBetterThan(float[] later) {
-    List<DataSet> validation = fresh(assembly.screening().validation(), validationShare);
+    List<DataSet> validation =
+        validates() ? fresh(assembly.screening().validation(), validationShare) : List.of();
     List<DataSet> all = new ArrayList<>(validation);
     all.addAll(fresh(assembly.screening().test(), testShare));
     return increase(later, all).isClearlyWorse() && !increase(later, validation).isClearlyBetter();
+  }
+
+  private boolean validates() {
+    return assembly.description().data().source().validates();
   }
 
   private List<DataSet> fresh(DataSet set, double trainedShare) {

@@ -99,8 +99,11 @@ public final class QualityText {
   }
 
   private static void accuracy(RunSummary summary, FactList facts) {
+    String mean =
+        summary.accuracy().mean() == null ? "" : "  mean " + share(summary.accuracy().mean());
     facts.put(
-        "accuracy", shares(summary.accuracy().spread()) + "  across learners, on the test set");
+        "accuracy",
+        shares(summary.accuracy().spread()) + mean + "  across learners, on the test set");
     if (summary.classes() != null) {
       ScoreText.addMajority(summary.classes(), facts);
     }

@@ -49,7 +49,7 @@ class SummaryTextTest {
     assertThat(text(summary(true)))
         .isEqualTo(
             """
-            accuracy    worst 84.5 %  median 85.2 %  best 86.0 %  across learners, on the test set
+            accuracy    worst 84.5 %  median 85.2 %  best 86.0 %  mean 85.3 %  across learners, on the test set
                         worst learner reached 80 % validation accuracy: after 6.4 s
             loss        min 0.41  median 0.43  max 0.46
             centralised 85.7 %  baseline: one model trained on the pooled data
@@ -107,7 +107,7 @@ class SummaryTextTest {
     assertThat(SummaryText.of(run, Optional.of(Path.of("runs/a/model.npy")), true))
         .contains(
             """
-            accuracy    worst 84.5 %  median 85.2 %  best 86.0 %  across learners, on the test set
+            accuracy    worst 84.5 %  median 85.2 %  best 86.0 %  mean 85.3 %  across learners, on the test set
                         majority-class baseline (always predict dog): 60.0 %
             """)
         .contains(
@@ -336,7 +336,7 @@ class SummaryTextTest {
       return RunSummary.builder(run).build();
     }
     return RunSummary.builder(run)
-        .accuracy(new AccuracySummary(0.845, 0.852, 0.860, 6.4))
+        .accuracy(new AccuracySummary(0.845, 0.852, 0.860, 0.853, 6.4))
         .loss(new Spread(0.412, 0.433, 0.461))
         .consensus(new ConsensusSummary(0.0021))
         .bounds(new BaselineSummary(0.857, new Spread(0.176, 0.341, 0.521), "accuracy", null, null))

@@ -107,7 +107,11 @@ final class ResultsSection {
       SweepPoint point, List<SweepKey> settings, DerivedRates rates, List<SweepResult> results) {
     List<String> cells = new ArrayList<>(List.of(point.arm()));
     settings.forEach(key -> cells.add(SweepTable.setting(point, key)));
-    results.forEach(result -> cells.add(cell(result)));
+    results.forEach(
+        result ->
+            cells.add(
+                cell(result)
+                    + (result.reference().isEmpty() ? "" : "; reference: " + result.reference())));
     cells.add(Integer.toString(point.seeds()));
     rates.of(List.of(point)).ifPresent(cells::add);
     return cells;

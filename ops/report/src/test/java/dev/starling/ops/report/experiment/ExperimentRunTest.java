@@ -63,6 +63,25 @@ class ExperimentRunTest {
   }
 
   @Test
+  void shouldPutThePublishedFiguresBesideThoseOfTheRingBenchmark() throws Exception {
+    List<String> small =
+        List.of("sweep.data.source=digits", "sweep.run.model=softmax", "sweep.run.updates=4");
+    Experiment ring =
+        ExperimentCatalogue.open("ring-benchmark", small, OptionalInt.of(1), new VirtualTrials());
+    String published = "73.9 ± 3.0 (Ghaderyan and Werner 2026)";
+
+    assertThat(run(ring, directory, 1))
+        .filteredOn(line -> line.contains(published))
+        .singleElement()
+        .asString()
+        .startsWith("dsgd")
+        .contains("equal-dirichlet:0.01", "mean-accuracy");
+    for (String file : List.of("summary.csv", "results.md", "report.html")) {
+      assertThat(Files.readString(directory.resolve(file))).as(file).contains(published);
+    }
+  }
+
+  @Test
   void shouldRefuseRowsOfAnotherExperiment() throws Exception {
     run(tiny(2), directory, 2);
     assertThatThrownBy(() -> run(tiny(1), directory, 2))

@@ -3,6 +3,7 @@ package dev.starling.ops.report.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.data.text.CommaLine;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.report.Chart;
 import dev.starling.ops.report.Chart.Series;
@@ -99,7 +100,8 @@ class SweepChartTest {
         .extracting(row -> row.get(2))
         .containsExactly("lr", "0.3", "0.01");
     assertThat(SweepSummary.csv(experiment, results).lines())
-        .map(line -> line.substring(line.lastIndexOf(',') + 1))
+        .map(CommaLine::cells)
+        .map(cells -> cells.get(cells.size() - 2))
         .containsExactly("learning_rate", "0.3", "0.01");
     assertThat(new DerivedRates(open(arms, "sweep.steps.size=[0.1, 0.2]")).differ()).isFalse();
     assertThat(new DerivedRates(open("sweep.steps.batch=[2, 4]")).differ()).isFalse();
