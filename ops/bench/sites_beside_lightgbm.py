@@ -125,7 +125,9 @@ def write_tables(arguments: argparse.Namespace, folder: Path) -> tuple[Split, li
                           "choose the other owners with --only")
         site = folder / site_name(number, name)
         site.mkdir()
-        (site / "site.conf").write_text(POLICY)
+        # Listed by name, a column may have many categories. In a policy, no name holds a star.
+        listed = ["*", *(name for name in map(str, part.columns) if name.strip() and "*" not in name)]
+        (site / "site.conf").write_text(f"{POLICY}columns = {json.dumps(listed)}\n")
         # As text, a numeric code of the owner is a category for both programs.
         part = part.assign(**{arguments.owner: site.name})
         train, test = part.iloc[:end], part.iloc[end:]

@@ -58,8 +58,12 @@ class PrivateSitesTest {
           .contains("sites a, b: refused by rule privacy.schema");
       assertThat(train(sites, "greedy", "--dp-epsilon 5").err())
           .contains("sites a, b: refused by rule privacy.budget");
-      assertThat(train(sites, "plain", "--dp-epsilon 0").err())
-          .contains("sites a, b: refused by rule privacy.budget", "only with DP-SGD");
+      assertThat(train(sites, "unasked", "--updates 20").err())
+          .contains(
+              "sites a, b: refused by rule privacy.budget",
+              "needs --dp-epsilon",
+              "can ask for ε = 4");
+      assertThat(ledger(sites, "a").firstRowCount()).isEmpty();
 
       Capture first =
           train(sites, "first", "--dp-epsilon 3 --dp-delta 1e-4 --updates 60 --patience 1");
@@ -74,9 +78,11 @@ class PrivateSitesTest {
       Path other = Files.writeString(folder.resolve("other.json"), SCHEMA.replace("yes", "maybe"));
       assertThat(sites.train(folder.resolve("probe"), "--schema", other.toString()).err())
           .contains("sites a, b: refused by rule privacy.schema");
-      assertThat(train(sites, "again", "--dp-epsilon 3 --dp-delta 1e-4").err())
-          .contains("refused by rule privacy.budget", "a run can ask for ε = 2.");
-      Capture rest = train(sites, "rest", "--updates 20");
+      String refusal = train(sites, "again", "--dp-epsilon 3 --dp-delta 1e-4").err();
+      assertThat(refusal).contains("refused by rule privacy.budget", "a run can ask for ε = 2.");
+
+      String left = refusal.replaceAll("(?s).*?can ask for ε = (\\S+).*", "$1");
+      Capture rest = train(sites, "rest", "--updates 20 --dp-delta 1e-4 --dp-epsilon " + left);
       assertThat(rest.exit()).as(rest.err()).isEqualTo(ExitCode.OK);
       assertThat(rest.out()).contains("each site spends ε = 2.");
       assertThat(ledger(sites, "a").spent().epsilon(DELTA)).isBetween(3.9, 4.0);
@@ -130,7 +136,18 @@ class PrivateSitesTest {
       String schema = folder.resolve("schema.json").toString();
       // Long enough for the site to return; the ledger charges 400 steps at a time.
       List<String> options =
-          List.of("--sites", "--schema", schema, "--updates", "8000", "--update-rate", "100");
+          List.of(
+              "--sites",
+              "--schema",
+              schema,
+              "--dp-epsilon",
+              "4",
+              "--dp-delta",
+              "1e-4",
+              "--updates",
+              "8000",
+              "--update-rate",
+              "100");
       CompletableFuture<Capture> training =
           Federation.inBackground(
               () -> sites.trainAs("alice", stop, folder.resolve("out"), options));

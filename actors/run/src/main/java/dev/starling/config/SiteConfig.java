@@ -83,7 +83,7 @@ public final class SiteConfig {
         isTabular(new DataPreview(settings).savedModel(text(Keys.FROM)).orElse(text(Keys.MODEL)));
     refuseValue(Keys.SCHEDULE, "multistep");
     if (!isTabular) {
-      refuseValue(Keys.KEEP_BEST, "on");
+
       refuseValue(Keys.SCHEDULE, ValidationRules.PLATEAU);
       refuseValue(Keys.SCHEDULE, "warmup-cosine");
     }
@@ -114,9 +114,7 @@ public final class SiteConfig {
     return RunConfig.of(List.of(ownKeys), Optional.empty());
   }
 
-  /**
-   * Refuses a value that needs the validation by steps, which sites make only for {@code tabular}.
-   */
+  /** Refuses a schedule that only {@code tabular} has among sites. */
   private void refuseValue(Key<String> key, String value) {
     if (settings.text(key.name()).equals(value)) {
       throw settings.refused(
@@ -197,6 +195,8 @@ public final class SiteConfig {
     return SettingLayers.read(
         Optional.empty(),
         keys.entrySet().stream()
+            // A site applies this key to its own table.
+            .filter(key -> !key.getKey().equals(Keys.HOLDOUT_BY.name()))
             .map(key -> key.getKey() + "=" + ConfigUtil.quoteString(key.getValue()))
             .toList());
   }

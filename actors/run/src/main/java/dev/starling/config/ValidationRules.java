@@ -6,6 +6,7 @@ import static dev.starling.keys.Keys.FROM;
 import static dev.starling.keys.Keys.KEEP_BEST;
 import static dev.starling.keys.Keys.MEAN_UPDATES;
 import static dev.starling.keys.Keys.MODEL;
+import static dev.starling.keys.Keys.PATIENCE;
 import static dev.starling.keys.Keys.PLACEMENT;
 import static dev.starling.keys.Keys.SCHEDULE;
 import static dev.starling.keys.Keys.SOURCE;
@@ -27,7 +28,8 @@ final class ValidationRules {
   static final Rule<String> SCHEDULE_RULE =
       ruleOf(SCHEDULE, ValidationRules::schedule).reads(MODEL);
   static final Rule<String> KEEP_BEST_RULE =
-      ruleOf(KEEP_BEST, ValidationRules::keepBest).reads(SCHEDULE, FROM, PLACEMENT, UNTIL);
+      ruleOf(KEEP_BEST, ValidationRules::keepBest)
+          .reads(SCHEDULE, FROM, PLACEMENT, UNTIL, PATIENCE);
 
   /** The validation set of a smaller table is too noisy to choose among many models. */
   private static final int MIN_TRAINING_ROWS = 10_000;
@@ -59,6 +61,11 @@ final class ValidationRules {
 
   private static Choice<String> keepBest(Inputs in) {
     // The model with the lowest loss may miss the target accuracy that ended the run.
+    if (in.is(UNTIL, "")
+        && in.get(DP_EPSILON) == 0
+        && in.sites().filter(run -> run.hasStartModel() || in.get(PATIENCE) > 0).isPresent()) {
+      return Choice.of("on", "early stopping and run.from may pass the best model");
+    }
     if (mayDecide(in) && in.is(UNTIL, "") && in.data().isTable()) {
       if (!in.is(FROM, "")) {
         return Choice.of("on", "further training may harm the model of run.from");

@@ -102,10 +102,10 @@ public final class Keys {
       choice("run.keep-best", "auto", "on", "off")
           .help(
               "Whether the run saves the best model by the validation loss instead of the last one.",
-              "The initial model competes too. A stated off also saves a model that is clearly worse than that of run.from. Not available with DP-SGD or pipeline stages, and among sites only with tabular.")
+              "Except among sites, the initial model competes too. A stated off also saves a model that is clearly worse than that of run.from. Not available with DP-SGD or pipeline stages.")
           .auto(
               "off",
-              "on for a table without a stated length or run.until, if the run has 10,000 training rows, run.from or steps.schedule = plateau");
+              "on for a table without a stated length or run.until, if the run has 10,000 training rows, run.from or steps.schedule = plateau; among sites, also with run.patience or run.from at any length");
 
   public static final Key<String> MODEL =
       text("run.model", "mlp:64")

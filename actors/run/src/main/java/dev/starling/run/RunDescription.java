@@ -107,11 +107,13 @@ public record RunDescription(
       throw new IllegalArgumentException(
           "run.updates must be a number for each learner under DP-SGD and among sites");
     }
-    if ((limits.keepsBest() || steps.hasPlateauSchedule())
-        && (privacy.isEnabled() || isPacedAtSites || stages > 1)) {
+    if ((limits.keepsBest() || steps.hasPlateauSchedule()) && (privacy.isEnabled() || stages > 1)) {
       throw new IllegalArgumentException(
           (limits.keepsBest() ? "run.keep-best = on" : "steps.schedule = plateau")
-              + " cannot be used with DP-SGD, pipeline stages, or sites that train another model than tabular");
+              + " cannot be used with DP-SGD or pipeline stages");
+    }
+    if (steps.hasPlateauSchedule() && isPacedAtSites) {
+      throw new IllegalArgumentException("among sites, steps.schedule = plateau needs tabular");
     }
     boolean needsValidation =
         limits.keepsBest()
@@ -234,10 +236,10 @@ public record RunDescription(
 
   /**
    * Returns whether outliers and copies are kept out of validation. Under DP-SGD, the training rows
-   * must decide nothing but the noisy steps. Among sites, only {@code tabular} screens its rows.
+   * must decide nothing but the noisy steps.
    */
   public boolean screensHeldOutRows() {
-    return !privacy().isEnabled() && (!data.isAtSites() || ModelTraits.of(model).embedsColumns());
+    return !privacy().isEnabled();
   }
 
   /** Returns the updates per learner at which the run ends; 0 if none, or while the end is open. */

@@ -6,42 +6,46 @@ import dev.starling.data.RowLayout;
 import dev.starling.data.Scale;
 import dev.starling.data.preprocessing.FeatureHistogram;
 import dev.starling.data.preprocessing.TableHistograms;
+import dev.starling.data.sample.MinCount;
+import dev.starling.data.schema.SiteData;
 import dev.starling.model.EmbeddingFit;
 import dev.starling.policy.RefusedException;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
  * A site's training table as a model with embeddings may see it: every category, number and missing
- * value of a column stands for at least {@code minCount} rows. The knots of a model come from the
- * submitter, and could otherwise enclose the value of a single row. Numbers are binned in their own
- * unit, so that no scale of a schema can shift the bins. Immutable.
+ * value of a column stands for at least {@code minCount} persons. The knots of a model come from
+ * the submitter, and could otherwise enclose the value of a single row. Numbers are binned in their
+ * own unit, so that no scale of a schema can shift the bins. Immutable.
  *
  * <p>A column has at most 1,024 bins. For a site that releases no statistics, the submitter assumes
  * evenly spread values.
  */
 public final class BinnedTable {
   private final DataSchema schema;
-  private final int minCount;
+  private final MinCount minCount;
   private final DataSet unscaled;
 
   /**
-   * @param reader returns the training rows under a schema
+   * @param reader returns the tables under a schema
    * @throws RefusedException as {@link RareCategories#hide}
    */
-  public BinnedTable(DataSchema schema, int minCount, Function<DataSchema, DataSet> reader) {
+  public BinnedTable(DataSchema schema, int minPersons, Function<DataSchema, SiteData> reader) {
     EmbeddingFit.requireUnscaledCategories(schema);
     this.schema = schema;
-    this.minCount = minCount;
+
     DataSchema plain =
         schema.scaled(Collections.nCopies(schema.features(), Scale.NONE), schema.target().scale());
+    SiteData data = reader.apply(plain);
+    minCount = data.minCount(minPersons);
     unscaled =
         withNumbers(
-            withoutRareUnknowns(RareCategories.hide(reader.apply(plain), plain, minCount)),
-            (part, numbers) -> binned(numbers));
+            withoutRareUnknowns(RareCategories.hide(data.train(), plain, minCount)),
+            (part, numbers) -> binned(numbers, minPersons));
   }
 
   /** Returns the rows to train on, with the schema's scales. */
@@ -57,7 +61,9 @@ public final class BinnedTable {
     TableHistograms counted = TableHistograms.of(schema, unscaled, binned -> binned);
     return new TableHistograms(
         counted.rows(),
-        counted.histograms().stream().map(histogram -> histogram.mergedBelow(minCount)).toList());
+        counted.histograms().stream()
+            .map(histogram -> histogram.mergedBelow(minCount.min()))
+            .toList());
   }
 
   /**
@@ -70,13 +76,13 @@ public final class BinnedTable {
     for (TableHistograms.Part part : TableHistograms.parts(schema)) {
       if (part.categories() > 0) {
         float[] categories = part.categoriesIn(rows);
-        FeatureHistogram counted = FeatureHistogram.of(categories);
-        float mode = counted.mode();
+        Set<Float> common = minCount.common(row -> categories[row]);
+        float mode = FeatureHistogram.of(categories).mode();
         int value = layout.valueOf(part.feature());
         // A column of one category is stored as 0 or 1.
         float frequent = layout.isOneHot(value) ? part.feature() + mode : 1;
         for (int row = 0; mode < part.categories() && row < categories.length; row++) {
-          if (counted.counts()[Arrays.binarySearch(counted.values(), categories[row])] < minCount) {
+          if (!common.contains(categories[row])) {
             stored[row * layout.values() + value] = frequent;
           }
         }
@@ -85,10 +91,16 @@ public final class BinnedTable {
     return rows.withRows(stored, rows.imputed());
   }
 
-  private float[] binned(float[] numbers) {
-    float[] binned = FeatureHistogram.binned(numbers, minCount);
+  /** Doubles the rows of a bin until every bin has enough persons, or no bin is left. */
+  private float[] binned(float[] numbers, int minRows) {
+    float[] binned = FeatureHistogram.binned(numbers, minRows);
     FeatureHistogram present = FeatureHistogram.of(binned);
-    if (present.rows() > 0 && binned.length - present.rows() < minCount) {
+    Set<Float> common = minCount.common(row -> binned[row] + 0f);
+    boolean areMissingCommon = common.remove(Float.NaN);
+    if (common.size() < present.values().length) {
+      return binned(numbers, 2 * minRows);
+    }
+    if (present.rows() > 0 && !areMissingCommon) {
       float median = present.quantiles(3)[1];
       for (int row = 0; row < binned.length; row++) {
         binned[row] = Float.isNaN(binned[row]) ? median : binned[row];

@@ -4,11 +4,12 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.RowLayout;
+import dev.starling.data.sample.MinCount;
+import dev.starling.data.sample.RowCopies;
 import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -20,11 +21,11 @@ public final class RareCategories {
   private RareCategories() {}
 
   /**
-   * Returns the rows with each category of fewer than {@code minCount} of them encoded as unknown.
+   * Returns the rows with each category of too few persons encoded as unknown.
    *
-   * @throws RefusedException if most rows have a class of fewer than {@code minCount} rows
+   * @throws RefusedException if most rows have a class of too few persons
    */
-  public static DataSet hide(DataSet rows, DataSchema schema, int minCount) {
+  public static DataSet hide(DataSet rows, DataSchema schema, MinCount minCount) {
     requireCommonClasses(rows, minCount);
     RowLayout layout = rows.layout();
     float[] stored = Arrays.copyOf(rows.storedRows(), rows.size() * layout.values());
@@ -44,26 +45,25 @@ public final class RareCategories {
   }
 
   /** Replaces the rare ones among every {@code stride}-th value by {@code absent}. */
-  private static void hideRare(float[] stored, int first, int stride, int minCount, float absent) {
-    Map<Float, Integer> counts = new HashMap<>();
+  private static void hideRare(
+      float[] stored, int first, int stride, MinCount minCount, float absent) {
+    Set<Float> common = minCount.common(row -> stored[first + row * stride]);
     for (int at = first; at < stored.length; at += stride) {
-      counts.merge(stored[at], 1, Integer::sum);
-    }
-    for (int at = first; at < stored.length; at += stride) {
-      stored[at] = counts.get(stored[at]) < minCount ? absent : stored[at];
+      stored[at] = common.contains(stored[at]) ? stored[at] : absent;
     }
   }
 
   /** A few rows of a rare class are normal at a small site, and other sites have that class too. */
-  private static void requireCommonClasses(DataSet rows, int minCount) {
-    int[] counts = new int[rows.classes()];
-    for (int row = 0; counts.length > 0 && row < rows.size(); row++) {
-      counts[(int) rows.target(row)]++;
-    }
-    if (2 * IntStream.of(counts).filter(count -> count < minCount).sum() > rows.size()) {
+  private static void requireCommonClasses(DataSet rows, MinCount minCount) {
+    int[] classes = RowCopies.classesOf(rows);
+    Set<Integer> common = minCount.common(row -> classes[row]);
+    long rare = IntStream.of(classes).filter(label -> !common.contains(label)).count();
+    if (rows.classes() > 0 && 2 * rare > rows.size()) {
       throw new RefusedException(
           PolicyRule.TARGETS,
-          "most rows have a class of fewer than " + minCount + " rows, which identifies them");
+          "most rows have a class of fewer than "
+              + minCount.min()
+              + " persons, which identifies them");
     }
   }
 }

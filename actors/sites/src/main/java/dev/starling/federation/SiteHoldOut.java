@@ -1,87 +1,105 @@
 package dev.starling.federation;
 
+import static dev.starling.data.sample.StratifiedHoldOut.TEST;
+import static dev.starling.data.sample.StratifiedHoldOut.TRAIN;
+import static dev.starling.data.sample.StratifiedHoldOut.VALIDATION;
+
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
-import dev.starling.data.DataSplit;
+import dev.starling.data.frozen.FormerSiteSplit;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
+import dev.starling.data.sample.HoldOut;
 import dev.starling.data.sample.RowCopies;
 import dev.starling.data.sample.Screening;
-import dev.starling.random.RandomStream;
+import dev.starling.data.sample.SplitWarnings;
+import dev.starling.data.sample.StratifiedHoldOut;
+import dev.starling.data.schema.SiteData;
+import dev.starling.data.table.RelatedRows;
+import dev.starling.model.ModelTraits;
 import dev.starling.run.RunDescription;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Optional;
 
 /**
- * Draws a site's validation rows. Their number depends only on the size of the table, so that peers
- * learn nothing of copies or outliers.
+ * Draws a site's validation rows, as a pooled run does.
  *
- * <p>For early stopping, a site holds out a fifth of its rows, and scores up to 1,000 of them. On a
- * plateau it holds out a tenth. It holds out none if it has too few rows, and none for early
- * stopping if its policy releases no scores; it then follows the other sites. With {@code tabular},
- * a site validates only after its {@code min-steps}, and counts only while it is present.
+ * <p>If {@code tabular} chooses its length or its model, a site holds out a tenth of its rows, and
+ * otherwise a fifth. It holds out none if it has too few rows, and with another model none if its
+ * policy releases no scores; it then follows the other sites.
  *
- * @param rows the rows to hold out of the training set; 0 for none
- * @param minRows outliers stay among them if fewer rows would be behind a loss
+ * @param rows that share of the table; 0 for none. Whole groups give a slightly different number,
+ *     but the site states this one, so that others learn nothing of groups, copies or outliers
+ * @param minCount outliers stay among them if fewer persons would be behind a loss
  * @param seed secret, and the same after a restart
- * @param asRead the table before categories were hidden or numbers binned, in which copies are
- *     sought
+ * @param reading that of the release which has begun the run
+ * @param asRead the tables before categories were hidden or numbers binned
  */
-public record SiteHoldOut(int rows, int minRows, long seed, DataSet asRead) {
+public record SiteHoldOut(
+    int rows, int minCount, long seed, ReadingVersion reading, SiteData asRead) {
 
   SiteHoldOut withRows(int newRows) {
-    return new SiteHoldOut(newRows, minRows, seed, asRead);
+    return new SiteHoldOut(newRows, minCount, seed, reading, asRead);
   }
 
   /**
-   * Splits the rows; a set without rows is a placeholder.
+   * Returns the set of each row. An outlier that validation leaves out counts as a test row.
    *
-   * @param all the rows of {@link #asRead}, as the learner sees them
-   * @param warnings receives lines that must not leave the site
+   * @param all the training rows of {@link #asRead}, as the learner sees them
+   * @param findings receives lines
    */
-  DataSplit split(RunDescription run, DataSet all, DataSchema schema, List<String> warnings) {
-    DataSet blank =
-        new DataSet(
-            "no rows", all.features(), all.classes(), new float[all.features()], new float[1]);
+  byte[] parts(RunDescription run, DataSet all, DataSchema schema, SiteFindings findings) {
     if (rows == 0) {
-      return new DataSplit(all, blank, blank, schema);
+      return new byte[all.size()];
     }
-    int[] order = IntStream.range(0, all.size()).toArray();
-    RandomStream.named(seed, "split", 0).shuffle(order);
-    if (run.screensHeldOutRows()) {
-      RowCopies.groups(asRead)
-          .ifPresent(
-              groups -> {
-                keepTogether(order, groups);
-                warnings.add(RowCopies.note(groups));
-              });
+    byte[] parts =
+        reading.has(ReadingRule.RELATED_ROWS)
+            ? draw(schema, findings.aboutRows())
+            : FormerSiteSplit.parts(
+                asRead.train(), ModelTraits.of(run.model()).embedsColumns(), rows, seed);
+    int[] heldOut = HoldOut.rowsOf(VALIDATION, parts);
+    List<String> lines = new ArrayList<>();
+    byte[] screened = parts.clone();
+    Screening.validationOutliers(
+            all.subset(heldOut), all.subset(HoldOut.rowsOf(TRAIN, parts)), schema, lines)
+        .stream()
+        .forEach(index -> screened[heldOut[index]] = TEST);
+    if (!hasEnoughPersons(screened)) {
+      return parts;
     }
-    DataSet train = all.subset(Arrays.copyOfRange(order, rows, order.length));
-    DataSet validation = all.subset(Arrays.copyOf(order, rows));
-    if (run.screensHeldOutRows()) {
-      List<String> ofOutliers = new ArrayList<>();
-      DataSet rest = Screening.validationWithoutOutliers(validation, train, schema, ofOutliers);
-      if (rest.size() >= minRows) {
-        validation = rest;
-        warnings.addAll(ofOutliers);
-      }
-    }
-    return new DataSplit(train, validation, blank, schema);
+    findings.outliers().addAll(lines);
+    return screened;
   }
 
-  /** Moves each row to the place of its group's first row in the table. */
-  private static void keepTogether(int[] order, int[] groups) {
-    int[] placeOfRow = new int[order.length];
-    for (int place = 0; place < order.length; place++) {
-      placeOfRow[order[place]] = place;
+  /** Returns whether a loss on the validation rows may leave the site. */
+  boolean hasEnoughPersons(byte[] parts) {
+    return asRead.minCount(minCount).isMetBy(row -> parts[row] == VALIDATION);
+  }
+
+  private byte[] draw(DataSchema schema, List<String> findings) {
+    DataSet table = asRead.train();
+    // A pooled run validates on a tenth, and tests on a fifth.
+    boolean isTenth = rows == table.size() / SiteTraining.POOLED_VALIDATION_EVERY;
+    StratifiedHoldOut holdOut = new StratifiedHoldOut(table.name(), seed, isTenth, !isTenth);
+    int[] clients = new int[table.size()];
+    int[] classes = RowCopies.classesOf(table);
+    Optional<RelatedRows.Key> key = asRead.groups().key();
+    Optional<int[]> copies = key.isPresent() ? Optional.empty() : RowCopies.groups(table);
+    byte[] parts;
+    if (key.isPresent()) {
+      findings.add(key.get().column().note(key.get().times() != null, false));
+      parts = key.get().split(holdOut, clients, classes);
+    } else if (copies.isPresent()) {
+      findings.add(RowCopies.note(copies.get()));
+      parts = holdOut.grouped(copies.get(), clients, classes, "");
+    } else {
+      findings.addAll(SplitWarnings.ofRows(table, schema, "validation"));
+      parts = holdOut.stratified(clients, classes);
     }
-    int[] placeOfGroup = new int[RowCopies.count(groups)];
-    for (int row = groups.length - 1; row >= 0; row--) {
-      placeOfGroup[groups[row]] = placeOfRow[row];
+    for (int row = 0; row < parts.length; row++) {
+      parts[row] = parts[row] == TRAIN ? TRAIN : VALIDATION;
     }
-    long[] keys = new long[order.length];
-    Arrays.setAll(keys, row -> (long) placeOfGroup[groups[row]] << Integer.SIZE | row);
-    Arrays.sort(keys);
-    Arrays.setAll(order, place -> (int) keys[place]);
+    return parts;
   }
 }

@@ -65,24 +65,17 @@ public final class SitePrivacy {
   }
 
   /**
-   * Returns the most that another run can ask for; empty if the policy has no budget. Call it
-   * before {@link #statedRows}, so that a run that is refused costs nothing.
+   * Checks the run against the policy's budget. Call it before {@link #statedRows}, so that a run
+   * that is refused costs nothing.
    *
-   * @throws RefusedException if the budget is spent, or this run asks for more than is left
+   * @throws RefusedException if the run asks for no ε, or for more than is left
    */
-  public Optional<PrivacyBudget> offer() {
-    if (total.isEmpty()) {
-      return Optional.empty();
-    }
-    if (run.privacy().isEnabled()) {
-      // Full batches need the least noise, and the rate is unknown until the rows are stated.
-      steps(1);
-    }
-    double left = epsilonLeft();
-    if (left == 0 && !run.privacy().isEnabled()) {
+  public void requireWithinBudget() {
+    if (total.isPresent() && !run.privacy().isEnabled()) {
       throw beyondBudget();
     }
-    return left == 0 ? Optional.empty() : Optional.of(new PrivacyBudget(left, total.get().delta()));
+    // Full batches need the least noise, and the rate is unknown until the rows are stated.
+    total.ifPresent(any -> steps(1));
   }
 
   /** Returns the ε of a run that would use up the budget; 0 if too little is left. */
@@ -149,7 +142,7 @@ public final class SitePrivacy {
     if (!isPrivate()) {
       return Optional.empty();
     }
-    requireDpSgdIfBudgeted();
+    requireWithinBudget();
     PrivacySettings asked = run.privacy();
     int stated = statedRows(rows);
     SampledGaussian steps = steps(asked.samplingRate(stated, run.steps().batch()));
@@ -166,15 +159,6 @@ public final class SitePrivacy {
             return ledger.account(run.id(), steps, total);
           }
         });
-  }
-
-  /** Refuses a run without DP-SGD if the policy has a budget. */
-  public void requireDpSgdIfBudgeted() {
-    if (total.isPresent() && !run.privacy().isEnabled()) {
-      throw new RefusedException(
-          PolicyRule.PRIVACY_BUDGET,
-          "this site trains only with DP-SGD, and the run has no --dp-epsilon");
-    }
   }
 
   /** Returns the run's steps with the least noise that both budgets allow. */
@@ -217,8 +201,11 @@ public final class SitePrivacy {
     double left = epsilonLeft();
     return new RefusedException(
         PolicyRule.PRIVACY_BUDGET,
-        "this site has spent ε = %s of its budget ε = %s, δ = %s; %s"
+        "%sthis site has spent ε = %s of its budget ε = %s, δ = %s; %s"
             .formatted(
+                run.privacy().isEnabled()
+                    ? ""
+                    : "the run needs --dp-epsilon and --dp-delta, which say how much it may spend; ",
                 Setting.format(rounded(ledger.spent().epsilon(budget.delta()))),
                 Setting.format(budget.epsilon()),
                 Setting.format(budget.delta()),

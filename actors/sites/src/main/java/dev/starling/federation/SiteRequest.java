@@ -250,6 +250,11 @@ public record SiteRequest(
     Map<String, String> keys = new TreeMap<>(settings);
     defaults.forEach(
         (key, value) -> keys.merge(key, value, (set, other) -> set.equals(Key.AUTO) ? other : set));
+    if (defaults.containsKey(Keys.BATCH.name())
+        && !"plateau".equals(keys.get(Keys.SCHEDULE.name()))) {
+      // The resolved defaults of a stored request may lack this key, on which its split depends.
+      keys.putIfAbsent(Keys.KEEP_BEST.name(), "off");
+    }
     return keys;
   }
 

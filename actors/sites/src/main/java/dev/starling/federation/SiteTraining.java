@@ -1,11 +1,17 @@
 package dev.starling.federation;
 
+import static dev.starling.data.sample.StratifiedHoldOut.TEST;
+import static dev.starling.data.sample.StratifiedHoldOut.TRAIN;
+import static dev.starling.data.sample.StratifiedHoldOut.VALIDATION;
+
 import dev.starling.baseline.LocalOnlyBaseline;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.sample.HoldOut;
 import dev.starling.data.sample.Screening;
-import dev.starling.data.schema.SiteData;
+import dev.starling.data.sample.SplitWarnings;
 import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.model.ModelTraits;
 import dev.starling.policy.SitePolicy;
 import dev.starling.privacy.DpSgdPlan;
 import dev.starling.privacy.StepAccount;
@@ -18,6 +24,7 @@ import dev.starling.saved.ModelDescription;
 import dev.starling.saved.SavedModel;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +42,10 @@ public final class SiteTraining {
   /** One row in so many is held out for early stopping. */
   private static final int VALIDATION_EVERY = 5;
 
-  /** One row in so many is held out if the pooled validation loss chooses length and model. */
+  /**
+   * One row in so many is held out if the pooled validation loss chooses the length or model of
+   * tabular.
+   */
   public static final int POOLED_VALIDATION_EVERY = 10;
 
   private final RunDescription run;
@@ -44,19 +54,22 @@ public final class SiteTraining {
   private final Optional<DataSet> test;
   private final boolean isValidated;
   private final SiteHoldOut holdOut;
+  private final byte[] parts;
+  private final SiteFindings ofSplit = new SiteFindings(new ArrayList<>(), new ArrayList<>());
   private final LongSupplier seeds;
   private final Optional<PrivacyPlans> privacyPlans;
   private final AtomicLong steps = new AtomicLong();
 
   /**
    * @param run as the site's policy admitted it
+   * @param rows the training rows of {@code holdOut}, as the learner may see them
    * @param seeds the site's own source of seeds, which nobody else can predict
    * @param privacyPlans from {@link SitePrivacy#plan}
    */
   public SiteTraining(
       RunDescription run,
       ModelDescription model,
-      SiteData data,
+      DataSet rows,
       SiteHoldOut holdOut,
       LongSupplier seeds,
       Optional<PrivacyPlans> privacyPlans) {
@@ -65,10 +78,18 @@ public final class SiteTraining {
     this.seeds = seeds;
     this.holdOut = holdOut;
     this.privacyPlans = privacyPlans.map(this::counting);
-    test = data.test();
+    test = holdOut.asRead().test();
     isValidated = holdOut.rows() > 0;
-    List<String> warnings = new ArrayList<>();
-    split = holdOut.split(run, data.train(), model.data(), warnings).withNotes(warnings);
+    parts = holdOut.parts(run, rows, model.data(), ofSplit);
+    DataSet blank =
+        new DataSet(
+            "no rows", rows.features(), rows.classes(), new float[rows.features()], new float[1]);
+    split =
+        new DataSplit(
+            isValidated ? rows.subset(HoldOut.rowsOf(TRAIN, parts)) : rows,
+            isValidated ? rows.subset(HoldOut.rowsOf(VALIDATION, parts)) : blank,
+            blank,
+            model.data());
   }
 
   /**
@@ -78,30 +99,38 @@ public final class SiteTraining {
   public static int validationRows(
       RunDescription run, int rows, SitePolicy policy, boolean releasesLosses) {
     boolean stopsEarly = run.limits().patience() > 0 || run.limits().untilAccuracy() > 0;
-    return run.validatesBySteps() || (stopsEarly && releasesLosses)
-        ? heldOutRows(rows, run.validatesBySteps(), policy)
+    boolean isTabular = run.validatesBySteps() && ModelTraits.of(run.model()).embedsColumns();
+    return isTabular || ((stopsEarly || run.validatesBySteps()) && releasesLosses)
+        ? heldOutRows(rows, isTabular, policy)
         : 0;
   }
 
   /** Returns 0 if too few rows would remain to train on, or would be behind a loss. */
-  public static int heldOutRows(int rows, boolean validatesBySteps, SitePolicy policy) {
-    int heldOut = rows / (validatesBySteps ? POOLED_VALIDATION_EVERY : VALIDATION_EVERY);
+  public static int heldOutRows(int rows, boolean isTabular, SitePolicy policy) {
+    int heldOut = rows / (isTabular ? POOLED_VALIDATION_EVERY : VALIDATION_EVERY);
     return heldOut >= policy.minCount() && rows - heldOut >= policy.minRows() ? heldOut : 0;
   }
 
-  /** Returns the number of held-out rows, including outliers that validation leaves out. */
+  /** Returns the number of held-out rows that the site states; see {@link SiteHoldOut#rows}. */
   public int validationRows() {
     return holdOut.rows();
   }
 
-  /** Names the copies and outliers among the site's rows, in lines that must not leave the site. */
-  public List<String> privateWarnings() {
-    List<String> warnings = new ArrayList<>(split.notes());
-    test.filter(any -> run.screensHeldOutRows())
-        .ifPresent(
-            rows ->
-                warnings.addAll(Screening.warningsOfTest(rows, holdOut.asRead(), model.data())));
-    return warnings;
+  /** Returns the number of rows that the learner trains on, which must not leave the site. */
+  public int trainedRows() {
+    return split.train().size();
+  }
+
+  /** Looks for leaks as a pooled run does. */
+  public SiteFindings findings() {
+    DataSet train = holdOut.asRead().train();
+    List<String> lines = new ArrayList<>(ofSplit.aboutRows());
+    List<String> outliers = new ArrayList<>(ofSplit.outliers());
+    lines.addAll(SplitWarnings.ofColumns(train, model.data()));
+    test.map(rows -> Screening.testWithoutCopies(rows, train, lines))
+        .ifPresent(rows -> Screening.testWithoutOutliers(rows, train, model.data(), outliers));
+    lines.replaceAll(line -> line.replaceFirst("^warning: ", ""));
+    return new SiteFindings(lines, outliers);
   }
 
   /**
@@ -161,9 +190,9 @@ public final class SiteTraining {
     return model;
   }
 
-  /** Returns whether rows are held out, so that validation scores mean something. */
+  /** Returns whether enough persons are held out, so that validation scores may leave. */
   public boolean isValidated() {
-    return isValidated;
+    return holdOut.hasEnoughPersons(parts);
   }
 
   /** Returns the number of mini-batches that learners of this object have trained on. */
@@ -206,7 +235,7 @@ public final class SiteTraining {
     return new SiteTraining(
         run,
         model,
-        new SiteData(all, test, List.of(), List.of()),
+        all,
         holdOut.withRows(Math.max(1, all.size() / VALIDATION_EVERY)),
         seeds,
         privacyPlans);
@@ -228,7 +257,7 @@ public final class SiteTraining {
     SiteReport report =
         new SiteReport(
             site,
-            split.train().size(),
+            parts.length - holdOut.rows(),
             stepsMade,
             TestScore.NONE,
             TestScore.NONE,
@@ -277,7 +306,7 @@ public final class SiteTraining {
                 new PersonalModel(PersonalModel.Kind.FINE_TUNED, tuned),
                 new PersonalModel(PersonalModel.Kind.LOCAL_ONLY, unseenByValidation(alone, made))),
             choosing.split.validation(),
-            choosing.validationPersons());
+            choosing.personsIn(VALIDATION));
     return chosen.kind() == PersonalModel.Kind.LOCAL_ONLY
         ? new PersonalModel(chosen.kind(), alone)
         : chosen;
@@ -304,14 +333,14 @@ public final class SiteTraining {
     }
     return isValidated && !hasStartModel
         ? named.withVerdict(
-            Verdict.of(model, shared, alone, split.validation(), validationPersons(), false))
+            Verdict.of(model, shared, alone, split.validation(), personsIn(VALIDATION), false))
         : named;
   }
 
   /** Leaves out the persons who also have training rows. */
   private Verdict verdictOnTestRows(float[] theta, float[] alone) {
-    Set<Integer> trained = IntStream.of(trainPersons()).boxed().collect(Collectors.toSet());
-    int[] persons = testPersons();
+    Set<Integer> trained = IntStream.of(personsIn(TRAIN)).boxed().collect(Collectors.toSet());
+    int[] persons = personsIn(TEST);
     int[] unseen =
         IntStream.range(0, persons.length).filter(row -> !trained.contains(persons[row])).toArray();
     if (unseen.length == 0) {
@@ -321,15 +350,11 @@ public final class SiteTraining {
     return Verdict.of(model, theta, alone, test.orElseThrow().subset(unseen), ofUnseen, true);
   }
 
-  private int[] trainPersons() {
-    return IntStream.range(0, split.train().size()).toArray();
-  }
-
-  private int[] validationPersons() {
-    return IntStream.range(0, split.validation().size()).map(row -> row + (1 << 29)).toArray();
-  }
-
-  private int[] testPersons() {
-    return IntStream.range(0, test.orElseThrow().size()).map(row -> row + (1 << 30)).toArray();
+  /** Returns the person, or the group of the split, of each row in a set. */
+  private int[] personsIn(byte set) {
+    int[] groups = holdOut.asRead().groups().groups();
+    return set == TEST
+        ? Arrays.copyOfRange(groups, parts.length, groups.length)
+        : IntStream.of(HoldOut.rowsOf(set, parts)).map(row -> groups[row]).toArray();
   }
 }

@@ -48,6 +48,7 @@ final class PolicyReader {
           release.scores = true
           release.evaluation = false
           release.verdict = false
+          release.findings = false
           require-approval = false
           privacy.public = []
           """);
@@ -144,6 +145,7 @@ final class PolicyReader {
         flag("release.scores"),
         flag("release.evaluation"),
         flag("release.verdict"),
+        flag("release.findings"),
         flag("require-approval"),
         budget(),
         declaredPublic(),

@@ -156,6 +156,14 @@ public final class RunCheck {
     }
   }
 
+  /** Checks the column of {@code --holdout-by}; "" for none. */
+  public void requireHoldOutColumn(String name) {
+    if (!name.isEmpty() && !policy.allowsColumn(name)) {
+      throw new RefusedException(
+          PolicyRule.COLUMNS, "this site does not allow --holdout-by " + quote(name));
+    }
+  }
+
   /** Checks the training rows per learner. The refusal does not state the number of rows. */
   public void requireRows(int rows, int learnersAtSite) {
     if (rows < (long) policy.minRows() * learnersAtSite) {

@@ -32,6 +32,7 @@ public final class RunKeys {
           "data.without",
           "data.categorical",
           "data.task",
+          "data.holdout-by",
           "steps.tau",
           "steps.batch",
           "steps.optimizer",
@@ -59,7 +60,8 @@ public final class RunKeys {
   private static final Set<String> SUBMITTER_FILES = Set.of("run.from", "data.schema");
 
   private static final Set<String> COLUMN_KEYS =
-      Set.of(Keys.TARGET.name(), Keys.WITHOUT.name(), Keys.CATEGORICAL.name());
+      Set.of(
+          Keys.TARGET.name(), Keys.WITHOUT.name(), Keys.CATEGORICAL.name(), Keys.HOLDOUT_BY.name());
 
   private static final Set<String> ALGORITHMS =
       Set.of(Key.AUTO, AlgorithmSettings.GOSSIP.name(), AlgorithmSettings.ANCHORED_GOSSIP);

@@ -19,10 +19,11 @@ import java.util.Set;
  * @param minBatch least batch size
  * @param minSteps least number of SGD steps behind a released model
  * @param minSites least number of sites in a run, including this one
- * @param minCount least number of rows behind a released category, and of each class behind a
- *     released AUC
+ * @param minCount least number of persons behind a released category, and of rows of each class
+ *     behind a released AUC
  * @param releasesEvaluation whether a submitter may have a model of its own scored on the test rows
  * @param releasesVerdict whether the verdict and the personal model's scores may leave
+ * @param releasesFindings whether the column of the split, and leaks among the rows, may be named
  * @param requiresApproval whether the site's owner must approve each request by hand
  * @param budget privacy budget of all runs together; if present, every run uses DP-SGD
  * @param declaredPublic figures that may leave without noise, even under differential privacy
@@ -43,6 +44,7 @@ public record SitePolicy(
     boolean releasesScores,
     boolean releasesEvaluation,
     boolean releasesVerdict,
+    boolean releasesFindings,
     boolean requiresApproval,
     Optional<Budget> budget,
     Set<Release> declaredPublic,
@@ -94,6 +96,11 @@ public record SitePolicy(
 
   public boolean allowsColumn(String name) {
     return allows(columns, name);
+  }
+
+  /** Returns whether the owner has named a column, which may then have many categories. */
+  public boolean lists(String name) {
+    return columns.contains(name) || targets.contains(name);
   }
 
   public boolean allowsTarget(String name) {

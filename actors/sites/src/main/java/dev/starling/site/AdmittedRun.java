@@ -1,14 +1,18 @@
 package dev.starling.site;
 
 import dev.starling.data.DataSet;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SiteData;
 import dev.starling.federation.RareCategories;
+import dev.starling.federation.SiteFindings;
 import dev.starling.federation.SiteHoldOut;
 import dev.starling.federation.SitePrivacy;
 import dev.starling.federation.SiteRequest;
 import dev.starling.federation.SiteTraining;
+import dev.starling.keys.Keys;
 import dev.starling.policy.Release;
+import dev.starling.policy.RunCheck;
 import dev.starling.policy.SitePolicy;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -17,6 +21,7 @@ import dev.starling.saved.ModelDescription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A complete request that has passed a site's policy, with the site's rows in memory. Thread-safe.
@@ -37,11 +42,13 @@ record AdmittedRun(
     SitePrivacy privacy,
     int rows,
     List<String> warnings,
+    SiteFindings findings,
     String dataHash,
     long splitSeed,
     boolean releasesLosses) {
   /** Checks a request against the policy, and reads the tables. Blocks. */
-  static AdmittedRun of(Site site, String submitter, SiteRequest request, long splitSeed) {
+  static AdmittedRun of(
+      Site site, String submitter, SiteRequest request, long splitSeed, ReadingVersion reading) {
     SitePolicy policy = site.policy();
     SiteRules rules = new SiteRules(site, submitter, request);
     RunDescription run = rules.outlinedTraining();
@@ -56,22 +63,26 @@ record AdmittedRun(
     if (!model.embeddings().isEmpty()) {
       train = rules.binned(schema).rows();
     } else if (!isPrivate) {
-      train = RareCategories.hide(train, schema.data(), policy.minCount());
+      train = RareCategories.hide(train, schema.data(), data.minCount(policy.minCount()));
     }
     boolean releasesLosses = !isPrivate && policy.releases(Release.LOSSES, false);
     SiteTraining training =
         new SiteTraining(
             run,
             model,
-            new SiteData(train, data.test(), data.warnings(), data.notes()),
+            train,
             new SiteHoldOut(
                 SiteTraining.validationRows(run, rows, policy, releasesLosses),
                 policy.minCount(),
                 splitSeed,
-                data.train()),
+                reading,
+                data),
             site.seeds(),
             privacy.plan(rows));
-    training.privateWarnings().forEach(line -> site.log().warn("run {}: {}", run.id(), line));
+    if (request.keys().containsKey(Keys.HOLDOUT_BY.name())) {
+      // The submitter could choose a column that leaves single rows to train on.
+      new RunCheck(policy).requireRows(training.trainedRows(), 1);
+    }
     // Loads the native libraries now. At the start, that would make this site late for the run.
     RunAssembly assembly = training.assembly(request.start());
     try (Workspace workspace = assembly.newWorkspace()) {
@@ -88,6 +99,7 @@ record AdmittedRun(
         privacy,
         rows,
         List.copyOf(warnings),
+        training.findings(),
         dataHash,
         splitSeed,
         releasesLosses && training.isValidated());
@@ -107,6 +119,7 @@ record AdmittedRun(
                 "joiners", request.joiners(),
                 "rows", rows,
                 "sha256", dataHash.lines().toList()));
-    warnings.forEach(warning -> site.log().warn("run {}: {}", request.runId(), warning));
+    Stream.concat(warnings.stream(), findings.all().stream())
+        .forEach(warning -> site.log().warn("run {}: {}", request.runId(), warning));
   }
 }

@@ -44,8 +44,6 @@ public sealed interface Answer extends SiteMessage {
   /**
    * @param rows training rows, with noise under differential privacy
    * @param statistics as JSON; empty if the schema is declared
-   * @param epsilonLeft the most that a run can ask for at {@code delta}; 0 if the site has no
-   *     budget
    * @param peers the names that the site's policy accepts as peers
    * @param minSites the least number of sites that its policy accepts
    * @param withholdsLosses whether the site would tell no validation loss; only for {@code tabular}
@@ -53,8 +51,6 @@ public sealed interface Answer extends SiteMessage {
   record Holdings(
       int rows,
       String statistics,
-      double epsilonLeft,
-      double delta,
       List<String> peers,
       int minSites,
       @AddedKey boolean withholdsLosses)

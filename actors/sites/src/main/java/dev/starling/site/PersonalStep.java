@@ -1,6 +1,7 @@
 package dev.starling.site;
 
 import dev.starling.data.DataSchema;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SiteData;
 import dev.starling.federation.Benefit;
@@ -89,16 +90,22 @@ final class PersonalStep {
   /** Holds out the run's own validation rows, on which the shared model has not trained. */
   private static SiteTraining training(
       Site site, RunFiles.Header header, SavedRun saved, boolean isDataSame) {
-    SiteData data = site.disk().tables().read(SchemaJson.read(header.request().schema()));
+    SiteData data =
+        site.disk()
+            .tables()
+            .read(
+                SchemaJson.read(header.request().schema()),
+                SiteRules.columns(site, header.request()));
     return new SiteTraining(
         header.describe().withPrivacy(PrivacySettings.OFF),
         header.describeModel(site.version()),
-        data,
+        data.train(),
         new SiteHoldOut(
             isDataSame ? Math.max(0, data.train().size() - saved.report().trainRows()) : 0,
             site.policy().minCount(),
             saved.splitSeed(),
-            data.train()),
+            new ReadingVersion(saved.reading()),
+            data),
         site.seeds(),
         Optional.empty());
   }

@@ -52,7 +52,7 @@ final class ReportPageStep {
         saved.result().sites(),
         saved.result().withheld(),
         saved.report(),
-        saved.warnings(),
+        saved.warningsAndFindings(),
         saved.curve().stream().findFirst(),
         test,
         new SiteResults.Models(

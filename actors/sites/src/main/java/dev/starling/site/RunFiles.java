@@ -177,7 +177,7 @@ final class RunFiles {
             result.withheld(),
             state.report(),
             state.sites(),
-            state.warnings()));
+            state.warningsAndFindings()));
   }
 
   private void writeText(String name, String text) {

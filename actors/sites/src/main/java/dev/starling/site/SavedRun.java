@@ -1,5 +1,6 @@
 package dev.starling.site;
 
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.federation.AddedKey;
 import dev.starling.federation.Participation;
 import dev.starling.federation.PooledCurve;
@@ -12,6 +13,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The state of a run at one site that survives a restart. A site acts on a change only after it has
@@ -34,6 +36,8 @@ import java.util.stream.Collectors;
  * @param marks as in {@link SiteState}, but with all losses
  * @param snapshots the site's models at the marks that may still become the best
  * @param curve one, once the training has ended, if the run has pooled validation losses
+ * @param reading the {@link ReadingVersion} of the split; 0 in a file of Starling 0.7 or before
+ * @param findings about the site's rows, for its own reports
  */
 @RecordBuilder
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -56,7 +60,9 @@ record SavedRun(
     @AddedKey long splitSeed,
     @AddedKey List<PooledValidation.State> marks,
     @AddedKey List<PooledValidation.Snapshot> snapshots,
-    @AddedKey List<PooledCurve> curve)
+    @AddedKey List<PooledCurve> curve,
+    @AddedKey int reading,
+    @AddedKey List<String> findings)
     implements SavedRunBuilder.With {
   /** The ways in which a run ends at a site. */
   enum End {
@@ -85,6 +91,8 @@ record SavedRun(
         .marks(List.of())
         .snapshots(List.of())
         .curve(List.of())
+        .reading(ReadingVersion.LATEST.number())
+        .findings(List.of())
         .build();
   }
 
@@ -98,6 +106,11 @@ record SavedRun(
                 .map(each -> SiteRequest.digest(each.theta()))
                 .collect(Collectors.joining());
     return AuditLog.sha256(hashes.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the lines of the site's own reports. */
+  List<String> warningsAndFindings() {
+    return Stream.concat(warnings.stream(), findings.stream()).toList();
   }
 
   /** Returns the signed votes of one site. */

@@ -1,5 +1,6 @@
 package dev.starling.site;
 
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.preprocessing.TableHistograms;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SiteData;
@@ -16,15 +17,14 @@ import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.Release;
 import dev.starling.policy.SitePolicy;
-import dev.starling.privacy.PrivacyBudget;
 import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelDescription;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -59,13 +59,7 @@ final class SiteAnswers {
       rules.requireStatistics(false);
       admit("statistics", "surveyed", submitter, request);
       SiteStatistics statistics = rules.statistics();
-      return holdings(
-          submitter,
-          request,
-          (int) statistics.rows(),
-          statistics.toJson(),
-          Optional.empty(),
-          false);
+      return holdings(submitter, request, (int) statistics.rows(), statistics.toJson(), false);
     }
     if (question instanceof Question.Evaluate) {
       return evaluate(submitter, request, rules);
@@ -84,8 +78,7 @@ final class SiteAnswers {
   private void requireOutline(String submitter, SiteRequest outline) {
     SiteRules rules = new SiteRules(site, submitter, outline);
     SitePrivacy privacy = rules.privacy(rules.outlinedTraining());
-    privacy.offer();
-    privacy.requireDpSgdIfBudgeted();
+    privacy.requireWithinBudget();
     requireApproval(TRAIN, submitter, outline);
   }
 
@@ -97,8 +90,10 @@ final class SiteAnswers {
     SiteRules rules = new SiteRules(site, submitter, outline);
     if (outline.isSchemaDeclared()) {
       rules.read(rules.schema());
-    } else {
-      rules.statistics();
+    } else if (!Collections.disjoint(rules.statistics().withheld(), outline.columns())) {
+      throw new RefusedException(
+          PolicyRule.COLUMNS,
+          "a column of the run may identify persons, and is not listed by name");
     }
   }
 
@@ -116,6 +111,7 @@ final class SiteAnswers {
 
   private Answer survey(String submitter, SiteRequest request, SiteRules rules) {
     SitePrivacy privacy = rules.privacy(rules.training());
+    privacy.requireWithinBudget();
     admit(TRAIN, "surveyed", submitter, request);
     surveyed = Map.entry(request.runId(), site.disk().dataHash());
     int rows;
@@ -127,13 +123,14 @@ final class SiteAnswers {
       rows = (int) counted.rows();
       statistics = counted.toJson();
     }
-    Optional<PrivacyBudget> offer = privacy.offer();
+
     boolean withholdsLosses =
         request.hasEmbeddings()
             && !(site.policy().releases(Release.LOSSES, privacy.isPrivate())
-                && SiteTraining.heldOutRows(rows, true, site.policy()) > 0);
-    return holdings(
-        submitter, request, privacy.statedRows(rows), statistics, offer, withholdsLosses);
+                && SiteTraining.heldOutRows(rows, true, site.policy()) > 0
+                && rules.persons() / SiteTraining.POOLED_VALIDATION_EVERY
+                    >= site.policy().minCount());
+    return holdings(submitter, request, privacy.statedRows(rows), statistics, withholdsLosses);
   }
 
   private Answer histograms(String submitter, SiteRequest request, SiteRules rules) {
@@ -153,12 +150,7 @@ final class SiteAnswers {
   }
 
   private Answer holdings(
-      String submitter,
-      SiteRequest request,
-      int rows,
-      String statistics,
-      Optional<PrivacyBudget> offer,
-      boolean withholdsLosses) {
+      String submitter, SiteRequest request, int rows, String statistics, boolean withholdsLosses) {
     release(request, "rows", submitter, Map.of("rows", rows));
     if (!statistics.isEmpty()) {
       release(request, "statistics", submitter, Map.of("content", statistics));
@@ -166,8 +158,7 @@ final class SiteAnswers {
     return new Answer.Holdings(
         rows,
         statistics,
-        offer.map(PrivacyBudget::epsilon).orElse(0.0),
-        offer.map(PrivacyBudget::delta).orElse(0.0),
+
         // An owner approves a list of sites, so no other may join later.
         site.policy().requiresApproval()
             ? request.siteNames().stream().filter(site.policy()::allowsPeer).toList()
@@ -213,11 +204,16 @@ final class SiteAnswers {
   private Answer consent(String submitter, SiteRequest request, SiteRules rules) {
     rules.outlinedTraining();
     admit(TRAIN, "proposed", submitter, request);
-    AdmittedRun run = AdmittedRun.of(site, submitter, request, site.seeds().getAsLong());
+    AdmittedRun run =
+        AdmittedRun.of(site, submitter, request, site.seeds().getAsLong(), ReadingVersion.LATEST);
     run.accept(site);
     proposed.set(run);
-    return new Answer.Consent(
-        releaseWarnings(request, submitter, run.warnings(), run.privacy().isPrivate()));
+    boolean isPrivate = run.privacy().isPrivate();
+    List<String> warnings = new ArrayList<>(run.warnings());
+    if (site.policy().releasesFindings() && !isPrivate) {
+      warnings.addAll(run.findings().aboutRows());
+    }
+    return new Answer.Consent(releaseWarnings(request, submitter, warnings, isPrivate));
   }
 
   /** Returns the run of a verified ticket. A site that was not asked before checks it now. */
@@ -230,7 +226,8 @@ final class SiteAnswers {
     }
     new SiteRules(site, submitter, request).outlinedTraining();
     requireApproval(TRAIN, submitter, request);
-    AdmittedRun run = AdmittedRun.of(site, submitter, request, site.seeds().getAsLong());
+    AdmittedRun run =
+        AdmittedRun.of(site, submitter, request, site.seeds().getAsLong(), ReadingVersion.LATEST);
     run.accept(site);
     return run;
   }

@@ -301,7 +301,8 @@ public final class SiteProtocol implements AutoCloseable {
     site.audit().requireNotEnded(runId);
     SavedRun initial =
         SavedRun.initial(site.name(), answers.firstDataHash(admitted), admitted.warnings())
-            .withSplitSeed(admitted.splitSeed());
+            .withSplitSeed(admitted.splitSeed())
+            .withFindings(admitted.findings().all());
     new RunFiles(site.disk(), runId).create(header, initial);
     run = new SiteRun(site, faults, header, initial, Optional.of(admitted));
   }

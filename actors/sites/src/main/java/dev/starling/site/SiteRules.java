@@ -4,8 +4,10 @@ import dev.starling.config.SiteConfig;
 import dev.starling.data.ColumnList;
 import dev.starling.data.DataException;
 import dev.starling.data.ShareableText;
+import dev.starling.data.sample.HoldOutColumn;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
+import dev.starling.data.schema.SiteColumns;
 import dev.starling.data.schema.SiteData;
 import dev.starling.data.schema.SiteStatistics;
 import dev.starling.federation.BinnedTable;
@@ -17,6 +19,7 @@ import dev.starling.model.ModelTraits;
 import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.RunCheck;
+import dev.starling.policy.RunKeys;
 import dev.starling.policy.SitePolicy;
 import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelDescription;
@@ -50,6 +53,8 @@ final class SiteRules {
     site.audit().requireNotEnded(request.runId());
     keys = new TreeMap<>(check.admitKeys(request.keys()));
     check.requireSealed(request.isSealed());
+    check.requireHoldOutColumn(
+        HoldOutColumn.parse(keys.getOrDefault(Keys.HOLDOUT_BY.name(), "")).name());
   }
 
   static void requireSubmitter(SitePolicy policy, String submitter) {
@@ -131,27 +136,40 @@ final class SiteRules {
   SiteStatistics statistics() {
     String target = keys.getOrDefault(Keys.TARGET.name(), "");
     check.requireColumns(target, List.of());
-    Set<String> without = names(Keys.WITHOUT);
     SiteStatistics statistics =
         site.disk()
             .tables()
-            .statistics(
-                target,
-                column -> policy.allowsColumn(column) && !without.contains(column),
-                names(Keys.CATEGORICAL),
-                policy.minCount());
+            .statistics(target, columns(site, request), names(site, request, Keys.CATEGORICAL));
     check.requireRows(Math.toIntExact(statistics.rows()), 1);
     return statistics;
   }
 
+  /** Returns the number of persons in the training table, which must not leave the site. */
+  int persons() {
+    return site.disk().tables().persons(columns(site, request));
+  }
+
+  /** Returns the use that a run may make of the columns, also after it has ended. */
+  static SiteColumns columns(Site site, SiteRequest request) {
+    SitePolicy policy = site.policy();
+    Set<String> without = names(site, request, Keys.WITHOUT);
+    Map<String, String> keys = RunKeys.ofStored(request.keys());
+    return new SiteColumns(
+        name -> !request.isSchemaDeclared() && policy.allowsColumn(name) && !without.contains(name),
+        policy::lists,
+        // A refusal that depends on the rows is not charged, and DP-SGD holds out none.
+        policy.budget().isPresent() ? "" : keys.getOrDefault(Keys.HOLDOUT_BY.name(), ""),
+        policy.minCount());
+  }
+
   /** Resolves a list against the allowed columns alone, so that it reveals no other name. */
-  private Set<String> names(Key<?> key) {
-    List<String> items = ColumnList.parse(keys.getOrDefault(key.name(), ""));
+  private static Set<String> names(Site site, SiteRequest request, Key<?> key) {
+    List<String> items = ColumnList.parse(request.keys().getOrDefault(key.name(), "").strip());
     if (items.isEmpty()) {
       return Set.of();
     }
     List<String> allowed =
-        site.disk().tables().columns().stream().filter(policy::allowsColumn).toList();
+        site.disk().tables().columns().stream().filter(site.policy()::allowsColumn).toList();
     return Set.copyOf(ColumnList.resolve(items, allowed));
   }
 
@@ -195,7 +213,7 @@ final class SiteRules {
 
   /** Reads the tables under a schema from {@link #schema}. */
   SiteData read(AgreedSchema schema) {
-    SiteData data = site.disk().tables().read(schema, policy.minCount());
+    SiteData data = site.disk().tables().read(schema, columns(site, request));
     check.requireRows(data.train().size(), 1);
     return data;
   }
@@ -203,7 +221,7 @@ final class SiteRules {
   /** Reads the training table for a model with embeddings, under a schema from {@link #schema}. */
   BinnedTable binned(AgreedSchema schema) {
     return new BinnedTable(
-        schema.data(), policy.minCount(), unscaled -> read(AgreedSchema.of(unscaled)).train());
+        schema.data(), policy.minCount(), unscaled -> read(AgreedSchema.of(unscaled)));
   }
 
   /** Returns the request's model, after checking its size and its start. */

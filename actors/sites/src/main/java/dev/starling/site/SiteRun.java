@@ -1,5 +1,6 @@
 package dev.starling.site;
 
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteRequest;
@@ -47,6 +48,7 @@ final class SiteRun implements AutoCloseable {
   private final SiteRequest request;
   private final String ticketSha256;
   private final long splitSeed;
+  private final ReadingVersion reading;
   private final RunFiles files;
   private final RunDescription run;
   private final ModelDescription model;
@@ -106,6 +108,7 @@ final class SiteRun implements AutoCloseable {
     request = header.request();
     ticketSha256 = AuditLog.sha256(header.ticket());
     splitSeed = saved.splitSeed() == 0 ? site.seeds().getAsLong() : saved.splitSeed();
+    reading = new ReadingVersion(saved.reading());
     this.saved = saved.withSplitSeed(splitSeed);
     if (saved.votes().isEmpty() && !saved.vote().sites().isEmpty()) {
       // The files of Starling 0.4 hold a vote without its signature.
@@ -283,7 +286,7 @@ final class SiteRun implements AutoCloseable {
 
   /** Runs on the worker's thread. */
   private AdmittedRun admit() {
-    return AdmittedRun.of(site, header.submitter(), request, splitSeed);
+    return AdmittedRun.of(site, header.submitter(), request, splitSeed, reading);
   }
 
   private <T> void runOnWorker(Supplier<T> work, Consumer<T> onResult) {

@@ -50,8 +50,7 @@ class BinnedTableTest {
 
   private BinnedTable read(Scale scale) {
     SiteTables tables = SiteTables.in(directory, SiteMapping.NONE);
-    return new BinnedTable(
-        schema(scale), MIN_COUNT, plain -> tables.read(AgreedSchema.of(plain)).train());
+    return new BinnedTable(schema(scale), MIN_COUNT, plain -> tables.read(AgreedSchema.of(plain)));
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
+import dev.starling.data.sample.MinCount;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,10 @@ class RareCategoriesTest {
             new FeatureColumn(
                 "id", List.of("common", "rare"), 0, List.of(Scale.NONE, new Scale(0.5, 0.5))));
     DataSchema schema = new DataSchema(columns, Target.unnamed(classes));
-    return RareCategories.hide(new DataSet("rows", 3, classes, ROWS.clone(), targets), schema, 2);
+    return RareCategories.hide(
+        new DataSet("rows", 3, classes, ROWS.clone(), targets),
+        schema,
+        new MinCount(new int[] {0, 1, 2}, 2));
   }
 
   @Test

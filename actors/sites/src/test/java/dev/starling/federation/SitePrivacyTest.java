@@ -2,11 +2,11 @@ package dev.starling.federation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.SitePolicy;
 import dev.starling.privacy.DpSgdPlan;
-import dev.starling.privacy.PrivacyBudget;
 import dev.starling.privacy.PrivacyLedger;
 import dev.starling.privacy.StepAccount;
 import dev.starling.run.PrivacyPlans;
@@ -50,9 +50,16 @@ class SitePrivacyTest {
     return IntStream.range(0, 2 * STEPS).map(step -> account.charge() ? 1 : 0).sum();
   }
 
+  /** Returns the ε that the refusal of a run without one names. */
+  private double offered() {
+    String refusal = catchThrowable(site(BUDGET, "unasked", 0)::requireWithinBudget).getMessage();
+    assertThat(refusal).contains("needs --dp-epsilon");
+    return Double.parseDouble(refusal.replaceAll(".*can ask for ε = (\\S+).*", "$1"));
+  }
+
   @Test
   void shouldLetOneRunSpendTheWholeBudgetAfterAttemptsThatCameToNothing() {
-    assertThat(site(BUDGET, "first", 0).offer()).contains(new PrivacyBudget(1, 1e-4));
+    assertThat(offered()).isEqualTo(1);
     int stated = site(BUDGET, "first", 0).statedRows(ROWS);
     assertThat(site(BUDGET, "second", 1).statedRows(ROWS + 1)).isEqualTo(stated);
 
@@ -61,7 +68,7 @@ class SitePrivacyTest {
     assertThat(ledger().spent().epsilon(1e-4)).isBetween(0.999, 1.0);
     for (double epsilon : new double[] {0, 0.1, 1}) {
       assertThatExceptionOfType(RefusedException.class)
-          .isThrownBy(() -> site(BUDGET, "fourth", epsilon).offer())
+          .isThrownBy(() -> site(BUDGET, "fourth", epsilon).requireWithinBudget())
           .withMessageContaining("nothing is left");
     }
   }
@@ -69,7 +76,7 @@ class SitePrivacyTest {
   @Test
   void shouldAdmitARunThatAsksForWhatWasOffered() {
     takeAll(site(BUDGET, "first", 0.6));
-    double offered = site(BUDGET, "second", 0).offer().orElseThrow().epsilon();
+    double offered = offered();
 
     assertThatExceptionOfType(RefusedException.class)
         .isThrownBy(() -> site(BUDGET, "second", 1.1 * offered).plan(ROWS));
@@ -113,7 +120,7 @@ class SitePrivacyTest {
     assertThat(site("", "run", 0).statedRows(ROWS)).isEqualTo(ROWS);
     assertThatExceptionOfType(RefusedException.class)
         .isThrownBy(() -> site(BUDGET, "run", 0).plan(ROWS))
-        .withMessageContaining("only with DP-SGD");
+        .withMessageContaining("needs --dp-epsilon");
     assertThat(folder).isEmptyDirectory();
   }
 }

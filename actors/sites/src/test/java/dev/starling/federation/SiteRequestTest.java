@@ -49,6 +49,16 @@ class SiteRequestTest {
     return request.describe(RunKeys.admit(request.keys()));
   }
 
+  @Test
+  void shouldKeepTheLastModelOfAStoredRunThatStopsEarly() {
+    SiteRequest resolved = request(Map.of("run.patience", "3"), 1000).resolved();
+    Map<String, String> stored = new TreeMap<>(resolved.defaults());
+    stored.remove("run.keep-best");
+
+    assertThat(describe(resolved).limits().keepsBest()).isTrue();
+    assertThat(describe(resolved.withDefaults(stored)).limits().keepsBest()).isFalse();
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void shouldDescribeTheSameRunOnceItsDefaultsAreResolved(boolean isPrivate) {

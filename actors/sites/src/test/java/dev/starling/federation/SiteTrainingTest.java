@@ -7,7 +7,7 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
-import dev.starling.data.schema.SiteData;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.policy.SitePolicy;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
@@ -42,8 +42,9 @@ class SiteTrainingTest {
     return new SiteTraining(
         run(Map.of("run.model", "linear", "steps.batch", "8")),
         ModelDescription.of("test", "linear", schema),
-        new SiteData(rows, Optional.of(rows), List.of(), List.of()),
-        new SiteHoldOut(0, 1, 0, rows),
+        rows,
+        new SiteHoldOut(
+            0, 1, 0, ReadingVersion.LATEST, SiteHoldOutTest.ofSingleRows(rows, Optional.of(rows))),
         () -> seed,
         Optional.empty());
   }

@@ -179,8 +179,7 @@ final class ScriptedSubmitter {
     for (String name : survey.siteNames()) {
       SitePolicy policy = federation.site(name).policy;
       holdings.put(
-          name,
-          new Answer.Holdings(MemoryDisk.ROWS, "", 0, 0, policy.peers(), policy.minSites(), false));
+          name, new Answer.Holdings(MemoryDisk.ROWS, "", policy.peers(), policy.minSites(), false));
     }
     request = draft(survey, holdings);
     return holdings.size() >= request.quorum()

@@ -64,7 +64,7 @@ class SiteCodecTest {
               "Status {'runId':'r','stalenessTarget':1.0,'states':{'a':"
                   + STATE
                   + "},'others':[{'name':'b','address':'h:2','isConnected':true}]}",
-              "Holdings {'rows':40,'statistics':'s','epsilonLeft':1.0,'delta':0.5,'peers':['*'],'minSites':3}",
+              "Holdings {'rows':40,'statistics':'s','peers':['*'],'minSites':3}",
               "Consent {'warnings':['w']}",
               "Scores {'report':" + REPORT + ",'warnings':['w']}",
               "Running {'state':" + STATE + ",'waitSeconds':600,'sites':" + SITES + "}",

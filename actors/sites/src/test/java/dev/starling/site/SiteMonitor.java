@@ -106,7 +106,12 @@ final class SiteMonitor {
 
   private void onHeartbeat(String to, SiteState state) {
     require(state.fault().text().isEmpty(), "tells a peer the text of an error");
-    require(state.marks().isEmpty() || hasOptedIn(), "tells marks without having opted in");
+    require(
+        state.marks().isEmpty()
+            || hasOptedIn()
+            || federation.submitter.startModel.length > 0
+            || federation.submitter.settings.containsKey("run.patience"),
+        "tells marks in a run that keeps no best model");
     for (PooledValidation.State marks : state.marks()) {
       require(
           state.progress().steps() >= site.policy.minSteps()

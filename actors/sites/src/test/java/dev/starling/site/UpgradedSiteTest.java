@@ -167,6 +167,7 @@ class UpgradedSiteTest {
   @MethodSource("policies")
   void shouldReleaseNothingNewInARunWithAStartModelAndAdam(String policy) {
     submitter.startModel = new float[] {1, 0, 0};
+    submitter.settings.put("run.keep-best", "off");
     submitter.settings.put("steps.optimizer", "adam");
 
     run(policy);
@@ -184,14 +185,17 @@ class UpgradedSiteTest {
     assertNothingNew();
   }
 
-  @Test
-  void shouldReleaseOnlyTheLossesOfBeforeForEarlyStopping() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldReleaseOnlyValidationLossesToKeepTheBestModel(boolean releasesScores) {
     submitter.settings.put("run.patience", "1000");
+    submitter.startModel = new float[] {1, 0, 0};
 
-    run("");
+    run("release.scores = " + releasesScores);
 
-    assertThat(newPaths()).isEmpty();
-    assertThat(hasSentLosses()).isTrue();
+    assertThat(newPaths()).allMatch(path -> path.matches(".*\\.(marks|curve)\\b.*"));
+    assertThat(hasSentLosses()).isEqualTo(releasesScores);
+    assertThat(auditedReleases().contains("losses")).isEqualTo(releasesScores);
   }
 
   @ParameterizedTest

@@ -135,7 +135,8 @@ public final class RowCopies {
     return links;
   }
 
-  private static int[] classesOf(DataSet set) {
+  /** Returns each row's class; all 0 for regression. */
+  public static int[] classesOf(DataSet set) {
     return IntStream.range(0, set.size())
         .map(row -> set.classes() == 0 ? 0 : (int) set.target(row))
         .toArray();

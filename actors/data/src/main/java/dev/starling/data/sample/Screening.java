@@ -64,28 +64,26 @@ public record Screening(DataSet validation, DataSet test, List<String> warnings)
         warnings);
   }
 
-  /** Returns the warnings about a test set that has a file of its own. */
-  public static List<String> warningsOfTest(DataSet test, DataSet train, DataSchema schema) {
-    List<String> warnings = new ArrayList<>();
-    testWithoutOutliers(testWithoutCopies(test, train, warnings), train, schema, warnings);
-    return warnings;
+  private static DataSet validationWithoutOutliers(
+      DataSet validation, DataSet reference, DataSchema schema, List<String> warnings) {
+    return without(validation, validationOutliers(validation, reference, schema, warnings), 1);
   }
 
-  /** Returns the validation rows without outliers, and adds a warning if there are any. */
-  public static DataSet validationWithoutOutliers(
+  /** Returns the outliers among the validation rows, and adds a warning unless all or none are. */
+  public static BitSet validationOutliers(
       DataSet validation, DataSet reference, DataSchema schema, List<String> warnings) {
     List<Outliers> found = ofTargetAndWeights(validation, reference, schema);
     found.addAll(Outliers.ofFeatures(validation, reference, schema));
-    DataSet rest = without(validation, rowsOf(found), 1);
-    if (rest.size() < validation.size()) {
+    if (without(validation, rowsOf(found), 1).size() < validation.size()) {
       warnings.add(
           "the validation set has %s; validation leaves out such rows, which would decide the best model and the end of the run"
               .formatted(listed(found)));
     }
-    return rest;
+    return rowsOf(found);
   }
 
-  private static DataSet testWithoutOutliers(
+  /** Returns the test rows without outliers, and adds a warning if there are any. */
+  public static DataSet testWithoutOutliers(
       DataSet test, DataSet reference, DataSchema schema, List<String> warnings) {
     List<Outliers> found = ofTargetAndWeights(test, reference, schema);
     // A classifier's scores bound what one row can cost.
@@ -125,7 +123,8 @@ public record Screening(DataSet validation, DataSet test, List<String> warnings)
     return rest;
   }
 
-  private static DataSet testWithoutCopies(DataSet test, DataSet train, List<String> warnings) {
+  /** Returns the test rows without copies of training rows, and adds a warning if there are any. */
+  public static DataSet testWithoutCopies(DataSet test, DataSet train, List<String> warnings) {
     BitSet copies = RowCopies.ofTrainingRows(test, train);
     if (!copies.isEmpty()) {
       warnings.add(

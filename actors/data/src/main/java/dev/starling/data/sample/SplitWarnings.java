@@ -1,5 +1,6 @@
 package dev.starling.data.sample;
 
+import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.FeatureColumn;
@@ -84,8 +85,8 @@ public final class SplitWarnings {
   }
 
   /** Returns a line if rows have near duplicates, and {@code set} was drawn from them at random. */
-  public static List<String> ofRows(DataSplit data, String set) {
-    return NearDuplicates.clusterRows(data.train(), data.schema()) == 1
+  public static List<String> ofRows(DataSet train, DataSchema schema, String set) {
+    return NearDuplicates.clusterRows(train, schema) == 1
         ? List.of()
         : List.of(
             "warning: most rows have near duplicates, so the %s set flatters the model; if they belong to one person or device, keep them together with --holdout-by"
@@ -93,9 +94,8 @@ public final class SplitWarnings {
   }
 
   /** Returns a line for each suspicious column of a table, from a sample of the training set. */
-  public static List<String> ofColumns(DataSplit data) {
-    DataSet train = data.train();
-    List<FeatureColumn> columns = data.schema().columns();
+  public static List<String> ofColumns(DataSet train, DataSchema schema) {
+    List<FeatureColumn> columns = schema.columns();
     if (train.size() < MIN_ROWS || columns.size() > MAX_COLUMNS) {
       return List.of();
     }

@@ -9,14 +9,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The statistics of one column that a site releases. With k the site's least number of rows, the
- * moments are withheld if the column has fewer than k values, or if between 1 and k − 1 values
- * differ from the most frequent one.
+ * The statistics of one column that a site releases. {@link ColumnValues} says which are withheld;
+ * k is the site's {@code min-count}.
  *
  * @param count the number of values that are not missing
  * @param mean null if withheld or categorical; in seconds since 1970 for a time
  * @param squaredDeviations the sum of (x − mean)²; null exactly if the mean is
- * @param categories the count of each category, or each integer of a target, with at least k rows
+ * @param categories the count of each category, or each integer of a target, of at least k persons
  * @param discrete whether the values could be class labels
  * @param time null unless the type is {@link ColumnType#TIME}
  */

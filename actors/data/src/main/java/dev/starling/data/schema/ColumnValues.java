@@ -4,6 +4,8 @@ import dev.starling.data.FeatureColumn;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.Moments;
 import dev.starling.data.preprocessing.SampleBlock;
+import dev.starling.data.sample.MinCount;
+import dev.starling.data.sample.SplitWarnings;
 import dev.starling.data.schema.ColumnStatistics.ColumnType;
 import dev.starling.data.table.MappedTable;
 import dev.starling.data.table.encoding.Labels;
@@ -13,24 +15,35 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.DoublePredicate;
 
 /**
- * The summary and the sorted numbers of one column of a site's table. They stay at the site. Used
- * by one thread.
+ * The summary and the values of one column of a site's table. They stay at the site. Used by one
+ * thread.
  *
  * <p>With k the policy's {@code min-count}, a site releases the counts of the categories that have
- * at least k rows, up to the 1,000 most frequent. It releases the mean and the variance, unless the
- * column has fewer than k values, or is constant except for 1 to k − 1 values. The integers of a
- * target are counted like categories. If fewer than k rows hold a rare integer, the mean and the
- * variance leave those rows out.
+ * at least k persons, up to the 1,000 most frequent. It releases the mean and the variance, unless
+ * the column has values of fewer than k persons, or is constant except for 1 to k − 1 persons. The
+ * integers of a target are counted like categories. If fewer than k persons hold a rare integer,
+ * the mean and the variance leave their rows out.
  */
 final class ColumnValues {
 
+  /** More values can identify persons. The limit is DataSHIELD's {@code nfilter.levels.max}. */
+  static final int MAX_UNLISTED_VALUES = 40;
+
   private final FeatureColumn column;
   private ColumnSummary summary;
-  private double[] numbers = new double[0];
-  private int size;
+
+  /** Each row's number, or the index of its category; NaN or −1 if it is missing. */
+  private double[] ofRow = new double[0];
+
+  private int rows;
+
+  /** In ascending order; empty for a categorical column. */
+  private double[] numbers;
 
   private ColumnValues(FeatureColumn column) {
     this.column = column;
@@ -44,20 +57,22 @@ final class ColumnValues {
         table.summarize(columns, needsNoTarget, (values, i) -> all.get(i).add(values)).iterator();
     for (ColumnValues each : all) {
       each.summary = summaries.next();
-      Arrays.sort(each.numbers, 0, each.size);
+      each.numbers =
+          Arrays.stream(each.ofRow, 0, each.column.isCategorical() ? 0 : each.rows)
+              .filter(number -> !Double.isNaN(number))
+              .toArray();
+      Arrays.sort(each.numbers);
     }
     return all;
   }
 
   private void add(SampleBlock.Values values) {
-    if (values.codes().length > numbers.length - size) {
-      numbers = Arrays.copyOf(numbers, Math.toIntExact(size * 3L / 2 + values.codes().length));
+    if (values.codes().length > ofRow.length - rows) {
+      ofRow = Arrays.copyOf(ofRow, Math.toIntExact(rows * 3L / 2 + values.codes().length));
     }
     for (char entry : values.codes()) {
-      if (!Double.isNaN(values.entries()[entry])) {
-        // Adding 0 turns −0 into 0.
-        numbers[size++] = values.entries()[entry] + 0.0;
-      }
+      // Adding 0 turns −0 into 0.
+      ofRow[rows++] = values.entries()[entry] + 0.0;
     }
   }
 
@@ -77,40 +92,59 @@ final class ColumnValues {
   boolean isConstant() {
     return column.isCategorical()
         ? summary.categories().size() == 1
-        : size > 0 && commonest() == size;
+        : numbers.length > 0 && numbers[0] == numbers[numbers.length - 1];
   }
 
   long countOutside(double low, double high) {
-    return Arrays.stream(numbers, 0, size).filter(value -> value < low || value > high).count();
+    return Arrays.stream(numbers).filter(value -> value < low || value > high).count();
   }
 
-  /** Returns how often the most frequent number occurs. */
-  private int commonest() {
-    int longest = 0;
-    int run = 0;
-    for (int i = 0; i < size; i++) {
-      run = i > 0 && numbers[i] == numbers[i - 1] ? run + 1 : 1;
-      longest = Math.max(longest, run);
+  /** Returns the most frequent number; NaN if there is none. */
+  private double mode() {
+    double mode = Double.NaN;
+    // A run of equal numbers is the longest so far if it reaches back that far.
+    for (int i = 0, longest = 0; i < numbers.length; i++) {
+      if (numbers[i] == numbers[i - longest]) {
+        mode = numbers[i];
+        longest++;
+      }
     }
-    return longest;
+    return mode;
+  }
+
+  /** Returns whether the name or the values of the column suggest that it identifies persons. */
+  boolean mayIdentify() {
+    String name = column.name();
+    return SplitWarnings.PERSON.matcher(name).matches()
+        || summary.categories().size() > MAX_UNLISTED_VALUES
+        || (SplitWarnings.IDENTIFIER.matcher(name).matches()
+            && Arrays.stream(numbers).distinct().count() > MAX_UNLISTED_VALUES);
   }
 
   /**
    * Returns what may be released about the column.
    *
-   * @param minRows least number of rows behind a category or a moment
-   * @param isTarget whether integers may be class labels, and are counted as categories too
+   * @param maxClasses the most integers that are counted as categories; 0 for a feature
    */
-  ColumnStatistics statistics(int minRows, boolean isTarget) {
-    // If only a few rows differ from a constant, the moments give those rows' values away.
-    int differing = size - commonest();
-    boolean hasMoments = size >= minRows && (differing == 0 || differing >= minRows);
-    CategoryIndex counts = isTarget ? labels() : summary.categories();
+  ColumnStatistics statistics(MinCount minCount, int maxClasses) {
+    // If only a few persons differ from a constant, the moments give their values away.
+    double mode = mode();
+    boolean hasMoments =
+        numbers.length > 0
+            && minCount.isMetBy(
+                row -> !Double.isNaN(ofRow[row]) && (isConstant() || ofRow[row] != mode));
+    CategoryIndex counts = maxClasses > 0 ? labels() : summary.categories();
     Map<String, Long> frequent = new TreeMap<>();
-    counts
-        .mostFrequent(minRows, ColumnStatistics.MAX_CATEGORIES)
-        .forEach(category -> frequent.put(category, counts.count(counts.find(category))));
-    Moments released = releasedMoments(frequent, minRows);
+    if (counts.size() > 0 && (column.isCategorical() || counts.size() <= maxClasses)) {
+      Set<Double> common = minCount.common(row -> ofRow[row]);
+      counts.mostFrequent(minCount.min(), ColumnStatistics.MAX_CATEGORIES).stream()
+          .filter(
+              name ->
+                  common.contains(
+                      column.isCategorical() ? counts.find(name) : Double.parseDouble(name)))
+          .forEach(name -> frequent.put(name, counts.count(counts.find(name))));
+    }
+    Moments released = hasMoments ? releasedMoments(frequent, minCount) : null;
     return new ColumnStatistics(
         column.name(),
         column.isCategorical()
@@ -121,25 +155,25 @@ final class ColumnValues {
         hasMoments ? released.mean() : null,
         hasMoments ? released.squaredDeviations() : null,
         frequent,
-        column.isCategorical() || (counts.size() > 0 && 2L * counts.size() <= size),
+        column.isCategorical() || (counts.size() > 0 && 2L * counts.size() <= numbers.length),
         column.time());
   }
 
   /**
-   * Leaves out the rows with a rare integer if there are fewer than {@code minRows}. The exact
-   * moments, less those of the counted integers, would give their values away.
+   * Leaves out the rows with a rare integer if too few persons have one. The exact moments, less
+   * those of the counted integers, would give their values away.
    *
    * @param frequent the released count of each integer
    */
-  private Moments releasedMoments(Map<String, Long> frequent, int minRows) {
-    long rare = size - frequent.values().stream().mapToLong(Long::longValue).sum();
-    if (frequent.isEmpty() || rare <= 0 || rare >= minRows) {
+  private Moments releasedMoments(Map<String, Long> frequent, MinCount minCount) {
+    DoublePredicate isFrequent = number -> frequent.containsKey(Labels.nameOf(number));
+    if (frequent.isEmpty()
+        || Arrays.stream(numbers).allMatch(isFrequent)
+        || minCount.isMetBy(row -> !Double.isNaN(ofRow[row]) && !isFrequent.test(ofRow[row]))) {
       return summary.moments();
     }
     Moments ofFrequent = new Moments();
-    Arrays.stream(numbers, 0, size)
-        .filter(number -> frequent.containsKey(Labels.nameOf(number)))
-        .forEach(ofFrequent::add);
+    Arrays.stream(numbers).filter(isFrequent).forEach(ofFrequent::add);
     return ofFrequent;
   }
 
@@ -149,9 +183,9 @@ final class ColumnValues {
    */
   CategoryIndex labels() {
     CategoryIndex integers = new CategoryIndex(TableSurvey.GUESSED_CLASSES_MAX);
-    for (int i = 0; i < size; i++) {
-      integers.addRows(Labels.nameOf(numbers[i]), 1);
-      if (numbers[i] != Math.rint(numbers[i]) || integers.hasOverflowed()) {
+    for (double number : numbers) {
+      integers.addRows(Labels.nameOf(number), 1);
+      if (number != Math.rint(number) || integers.hasOverflowed()) {
         return new CategoryIndex(0);
       }
     }

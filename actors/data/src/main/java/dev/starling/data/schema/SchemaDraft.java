@@ -12,11 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * A schema proposed from one table, for people to edit and agree on. With k the least number of
- * rows, it lists only categories with k rows or more. A range runs from the 5th to the 95th
+ * rows, it lists only categories of k persons or more. A range runs from the 5th to the 95th
  * percentile, or from the k-th smallest to the k-th largest value if that is narrower, and is
  * rounded outwards. It therefore says nothing about the k − 1 most extreme values at either end.
  *
@@ -42,16 +41,17 @@ public record SchemaDraft(AgreedSchema schema, List<String> notes) {
       Path table,
       SiteMapping mapping,
       String target,
-      Predicate<String> isFeature,
+      SiteColumns rules,
       Set<String> categorical,
-      String task,
-      int minRows) {
-    List<ColumnValues> values =
-        new SiteTables(table, Optional.empty(), mapping).values(target, isFeature, categorical);
-    DataSchema merged = merged(table, values, task, minRows);
+      String task) {
+    int minRows = rules.minCount();
+    SiteTables.Survey survey =
+        new SiteTables(table, Optional.empty(), mapping).survey(target, rules, categorical);
+    List<ColumnValues> values = survey.values();
+    DataSchema merged = merged(table, survey.statistics(), task);
     Map<String, FeatureColumn> byName = new HashMap<>();
     merged.columns().forEach(column -> byName.put(column.name(), column));
-    List<String> notes = new ArrayList<>();
+    List<String> notes = new ArrayList<>(survey.statistics().warnings());
     Map<String, Range> ranges = new HashMap<>();
     List<FeatureColumn> columns = new ArrayList<>();
     for (ColumnValues each : values.subList(0, values.size() - 1)) {
@@ -83,16 +83,13 @@ public record SchemaDraft(AgreedSchema schema, List<String> notes) {
     return new SchemaDraft(new AgreedSchema(new DataSchema(columns, agreed), ranges), notes);
   }
 
-  private static DataSchema merged(
-      Path table, List<ColumnValues> values, String task, int minRows) {
+  private static DataSchema merged(Path table, SiteStatistics statistics, String task) {
     try {
-      return SchemaMerge.merge(
-              Collections.singletonMap(SITE, SiteStatistics.of(values, minRows)), task)
-          .schema()
-          .data();
+      return SchemaMerge.merge(Collections.singletonMap(SITE, statistics), task).schema().data();
     } catch (IllegalArgumentException error) {
       throw new DataException(
-          "%s: %s (--min-rows is %d)".formatted(table, error.getMessage(), minRows), error);
+          "%s: %s (--min-rows is %d)".formatted(table, error.getMessage(), statistics.minRows()),
+          error);
     }
   }
 

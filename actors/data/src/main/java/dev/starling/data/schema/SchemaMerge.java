@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -29,8 +30,9 @@ import java.util.stream.Stream;
 
 /**
  * Derives a schema from the statistics of sites. A column is a feature if two sites have it, or the
- * only site. Its type is that of most sites. Numbers are standardized by the pooled moments, and
- * imputed by the pooled mean. The result does not depend on the order in which sites report.
+ * only site, and no site withholds it. Its type is that of most sites. Numbers are standardized by
+ * the pooled moments, and imputed by the pooled mean. The result does not depend on the order in
+ * which sites report.
  */
 public final class SchemaMerge {
   /** Means this many deviations apart suggest different units. Kilograms and pounds give 4. */
@@ -74,8 +76,7 @@ public final class SchemaMerge {
     List<FeatureColumn> columns = merge.columns();
     if (columns.isEmpty()) {
       throw refusal(
-          "no feature column is usable: sites must use the same names, or map theirs, and a"
-              + " category needs enough rows");
+          "no feature column is usable: sites must use the same names, or map theirs; a category needs enough persons, and a column that may identify them must be listed by name in site.conf");
     }
     return new Result(
         AgreedSchema.of(new DataSchema(columns, target)), merge.warnings, merge.heavyTailed);
@@ -89,6 +90,7 @@ public final class SchemaMerge {
             byColumn.computeIfAbsent(column.name(), name -> new TreeMap<>()).put(site, column);
           }
         });
+    sites.values().forEach(site -> site.withheld().forEach(byColumn::remove));
     List<FeatureColumn> columns = new ArrayList<>();
     byColumn.forEach(
         (name, bySite) -> {
@@ -157,12 +159,34 @@ public final class SchemaMerge {
           bySite, "column '%s' has no category with enough rows, and is left out".formatted(name));
       return Optional.empty();
     }
+    bySite.keySet().forEach(site -> warnIfCodedDifferently(site, bySite));
     if (bySite.entrySet().stream()
         .anyMatch(each -> each.getValue().missing() >= sites.get(each.getKey()).minRows())) {
       categories.add(FeatureColumn.MISSING);
     }
     return Optional.of(
         new FeatureColumn(name, categories, 0, Collections.nCopies(categories.size(), Scale.NONE)));
+  }
+
+  /** A column with one category at a site, such as the site's name, is meant to differ. */
+  private void warnIfCodedDifferently(String site, Map<String, ColumnStatistics> bySite) {
+    Set<String> others = new HashSet<>();
+    bySite.forEach(
+        (other, column) ->
+            others.addAll(other.equals(site) ? Set.of() : Spellings.of(column).folded()));
+    ColumnStatistics own = bySite.get(site);
+    long surplus =
+        own.categories().entrySet().stream()
+            .mapToLong(
+                each ->
+                    each.getValue() * (others.contains(SchemaCheck.folded(each.getKey())) ? -1 : 1))
+            .sum();
+    if (own.categories().size() > 1 && !others.isEmpty() && surplus > 0) {
+      warn(
+          site,
+          "column '%s' has mostly categories that no other site has released; if the sites code it differently, map its values in site.conf"
+              .formatted(own.name()));
+    }
   }
 
   /**
@@ -257,7 +281,16 @@ public final class SchemaMerge {
     double deviation = Math.sqrt(one.deviation()) * Math.sqrt(other.deviation());
     double ratio = one.deviation() / other.deviation();
     return Math.abs(one.mean() - other.mean()) > FAR_DEVIATIONS * deviation
-        || Math.max(ratio, 1 / ratio) > FAR_RATIO;
+        || Math.max(ratio, 1 / ratio) > FAR_RATIO
+        || (hasTwoCodes(one)
+            && hasTwoCodes(other)
+            && Math.floor(one.mean()) != Math.floor(other.mean()));
+  }
+
+  /** Only two successive integers, such as 0 and 1 or 1 and 2, have the variance p · (1 − p). */
+  private static boolean hasTwoCodes(Scale scale) {
+    double share = scale.mean() - Math.floor(scale.mean());
+    return Math.abs(scale.deviation() * scale.deviation() - share * (1 - share)) < 1e-6;
   }
 
   private Target target(String task) {
@@ -277,7 +310,8 @@ public final class SchemaMerge {
     List<String> classes = new ArrayList<>(categories(bySite.values()));
     if (classes.size() < 2) {
       throw refusal(
-          "fewer than two classes of the target have enough rows to be named; declare them in a schema");
+          "fewer than two classes of the target have enough rows to be named, or it has more than %d and is not listed in site.conf; declare them in a schema, or state --task regression"
+              .formatted(ColumnValues.MAX_UNLISTED_VALUES));
     }
     if (first.type() == ColumnType.NUMERIC) {
       NumberText numbers = new NumberText(false);

@@ -1,6 +1,7 @@
 package dev.starling.data.schema;
 
 import dev.starling.data.DataSet;
+import dev.starling.data.sample.MinCount;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,9 +12,18 @@ import java.util.Optional;
  * @param notes how the training table was read; they may quote cells, and so stay at the site
  */
 public record SiteData(
-    DataSet train, Optional<DataSet> test, List<String> warnings, List<String> notes) {
+    DataSet train,
+    Optional<DataSet> test,
+    List<String> warnings,
+    List<String> notes,
+    RowGroups groups) {
   public SiteData {
     warnings = List.copyOf(warnings);
     notes = List.copyOf(notes);
+  }
+
+  /** Returns the least number of persons, for the training rows. */
+  public MinCount minCount(int min) {
+    return new MinCount(groups.persons(), min);
   }
 }

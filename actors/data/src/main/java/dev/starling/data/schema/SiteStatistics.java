@@ -11,12 +11,14 @@ import java.util.stream.Stream;
  * The statistics of a site's training table, from which {@link SchemaMerge} derives a schema. A
  * feature is counted in all rows, also in those without a target.
  *
- * @param minRows the least number of rows behind a released category or moment
+ * @param minRows the least number of persons behind a released category or moment
+ * @param withheld the names of the columns that may identify persons, and so release nothing else
  */
 public record SiteStatistics(
-    int minRows, List<ColumnStatistics> features, ColumnStatistics target) {
+    int minRows, List<ColumnStatistics> features, ColumnStatistics target, List<String> withheld) {
   public SiteStatistics {
     features = List.copyOf(features);
+    withheld = List.copyOf(withheld);
     Set<String> names = new HashSet<>();
     if (minRows < 1
         || !Stream.concat(features.stream(), Stream.of(target))
@@ -25,14 +27,14 @@ public record SiteStatistics(
     }
   }
 
-  static SiteStatistics of(List<ColumnValues> featuresAndTarget, int minRows) {
-    int last = featuresAndTarget.size() - 1;
-    return new SiteStatistics(
-        minRows,
-        featuresAndTarget.subList(0, last).stream()
-            .map(values -> values.statistics(minRows, false))
-            .toList(),
-        featuresAndTarget.get(last).statistics(minRows, true));
+  /** Returns a line for each withheld column. */
+  public List<String> warnings() {
+    return withheld.stream()
+        .map(
+            name ->
+                "column '%s' may identify persons, and is left out; if it is an ordinary category, list it by name under columns in site.conf"
+                    .formatted(name))
+        .toList();
   }
 
   public long rows() {

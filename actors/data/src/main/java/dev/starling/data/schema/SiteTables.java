@@ -8,11 +8,15 @@ import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.Target;
 import dev.starling.data.parquet.ParquetFile;
+import dev.starling.data.sample.HoldOutColumn;
+import dev.starling.data.sample.MinCount;
+import dev.starling.data.sample.RowCopies;
 import dev.starling.data.sample.SampleReader;
 import dev.starling.data.table.MappedTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -51,47 +55,81 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
 
   /** Returns the training table's column names after the mapping. They must stay at the site. */
   public List<String> columns() {
-    return reading(
-        "train",
-        trainFile,
-        () -> {
-          try (MappedTable table =
-              new MappedTable(trainFile, mapping.columns(), "auto", name -> false, List.of())) {
-            return table.names();
-          }
-        });
+    try (MappedTable table = reading("train", trainFile, () -> open(name -> false))) {
+      return table.names();
+    }
   }
 
   /**
    * Returns the statistics of the training table.
    *
-   * @param isFeature selects the columns, by agreed name, whose name and statistics may be released
    * @param categorical names of columns that are categorical, whatever their cells
-   * @param minRows the least number of rows behind a released category or moment, at least 1
    */
-  public SiteStatistics statistics(
-      String target, Predicate<String> isFeature, Set<String> categorical, int minRows) {
-    return reading(
-        "train",
-        trainFile,
-        () -> SiteStatistics.of(values(target, isFeature, categorical), minRows));
+  public SiteStatistics statistics(String target, SiteColumns columns, Set<String> categorical) {
+    return reading("train", trainFile, () -> survey(target, columns, categorical).statistics());
   }
 
-  /** Returns the values of the features and, last, of the target, with inferred types. */
-  List<ColumnValues> values(String target, Predicate<String> isFeature, Set<String> categorical) {
-    try (MappedTable table =
-        new MappedTable(
-            trainFile, mapping.columns(), "auto", isFeature.or(target::equals), List.of())) {
+  /** The values of the released features and, last, of the target, with their statistics. */
+  record Survey(List<ColumnValues> values, SiteStatistics statistics) {}
+
+  Survey survey(String target, SiteColumns rules, Set<String> categorical) {
+    try (MappedTable table = open(name -> name.equals(target) || rules.isRead(name))) {
       FeatureColumn targetColumn = table.inferTarget(target);
       List<FeatureColumn> columns =
           new ArrayList<>(
               table.inferFeatures(
-                  name -> !name.equals(target) && isFeature.test(name), categorical));
+                  rules.isFeature().and(name -> !name.equals(target)), categorical));
+      HoldOutColumn heldBy = rules.heldBy();
+      // Unlike the id of a group, a time is a useful feature of unseen rows.
+      columns.removeIf(
+          column ->
+              column.name().equals(heldBy.name())
+                  && heldBy.kind() != HoldOutColumn.Kind.TIME
+                  && (heldBy.kind() == HoldOutColumn.Kind.GROUP || !column.isTime()));
       columns.add(targetColumn);
       // Statistics over the rows that have a target would differ between two targets, and their
       // difference would be the rows that lack one of them.
-      return ColumnValues.read(table, columns, true);
+      List<ColumnValues> values = new ArrayList<>(ColumnValues.read(table, columns, true));
+      String persons = table.personColumn(rules.isListed());
+      MinCount minCount =
+          new MinCount(RowCopies.numbered(table.codes(persons, new BitSet())), rules.minCount());
+      List<String> withheld =
+          values.stream()
+              .filter(
+                  each ->
+                      each.column().name().equals(persons)
+                          || (!rules.isListed().test(each.column().name()) && each.mayIdentify()))
+              .map(each -> each.column().name())
+              .toList();
+      if (withheld.contains(target)) {
+        throw DataException.shared(
+            trainFile.toString(),
+            "the target may identify persons; if it does not, list it by name under targets in site.conf");
+      }
+      values.removeIf(each -> withheld.contains(each.column().name()));
+      int last = values.size() - 1;
+      int maxClasses =
+          rules.isListed().test(target) ? Integer.MAX_VALUE : ColumnValues.MAX_UNLISTED_VALUES;
+      return new Survey(
+          values,
+          new SiteStatistics(
+              rules.minCount(),
+              values.subList(0, last).stream().map(each -> each.statistics(minCount, 0)).toList(),
+              values.get(last).statistics(minCount, maxClasses),
+              withheld));
     }
+  }
+
+  /** Returns the number of persons in the training table, or else of rows. It stays at the site. */
+  public int persons(SiteColumns columns) {
+    try (MappedTable table = reading("train", trainFile, () -> open(columns::isRead))) {
+      return RowCopies.count(
+          RowCopies.numbered(table.codes(table.personColumn(columns.isListed()), new BitSet())));
+    }
+  }
+
+  private MappedTable open(Predicate<String> isUsed) {
+    return new MappedTable(trainFile, mapping.columns(), "auto", isUsed, List.of());
   }
 
   /**
@@ -99,27 +137,38 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
    * schema alone. A column that a table lacks is imputed.
    */
   public SiteData read(AgreedSchema schema) {
-    return read(schema, 1);
+    return read(schema, SiteColumns.of(name -> false, 1));
   }
 
-  /**
-   * Like {@link #read(AgreedSchema)}, for a schema that a stranger chose.
-   *
-   * @param minRows least rows behind a warning about the spelling of categories
-   */
-  public SiteData read(AgreedSchema schema, int minRows) {
-    try (MappedTable table = reading("train", trainFile, () -> open(trainFile, schema))) {
+  /** Like {@link #read(AgreedSchema)}, for a schema that a stranger chose. */
+  public SiteData read(AgreedSchema schema, SiteColumns columns) {
+    try (MappedTable train = reading("train", trainFile, () -> open(trainFile, schema, columns));
+        MappedTable test =
+            testFile
+                .map(file -> reading("test", file, () -> open(file, schema, columns)))
+                .orElse(null)) {
       List<String> warnings = new ArrayList<>();
-      DataSet train =
-          reading("train", trainFile, () -> readTrain(table, schema, minRows, warnings));
-      Optional<DataSet> test =
+      RowGroups.Rows trainRows =
+          reading(
+              "train", trainFile, () -> checkTrain(train, schema, columns.minCount(), warnings));
+      Optional<RowGroups.Rows> testRows =
           testFile.map(
-              file -> reading("test", file, () -> readTest(file, schema, table.names(), warnings)));
-      return new SiteData(train, test, warnings, table.notes());
+              file ->
+                  reading("test", file, () -> checkTest(test, schema, train.names(), warnings)));
+      return new SiteData(
+          encoded("train", trainFile, trainRows),
+          testRows.map(rows -> encoded("test", testFile.get(), rows)),
+          warnings,
+          train.notes(),
+          reading("train", trainFile, () -> RowGroups.of(trainRows, testRows, columns)));
     }
   }
 
-  private DataSet readTrain(
+  private static DataSet encoded(String set, Path file, RowGroups.Rows rows) {
+    return reading(set, file, () -> SampleReader.all(rows.samples(), rows.samples().schema()));
+  }
+
+  private RowGroups.Rows checkTrain(
       MappedTable table, AgreedSchema schema, int minRows, List<String> warnings) {
     List<ColumnValues> values = ColumnValues.read(table, withTarget(schema.data()), false);
     warnings.addAll(SchemaCheck.warnings(schema, table.names(), values, minRows));
@@ -128,27 +177,31 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
           trainFile.toString(),
           "labels differ from the schema's classes in upper and lower case; map them in site.conf");
     }
-    return SampleReader.all(table.samples(schema.data()), schema.data());
+    return new RowGroups.Rows(table, table.samples(schema.data()));
   }
 
-  private DataSet readTest(
-      Path file, AgreedSchema schema, List<String> trained, List<String> warnings) {
-    try (MappedTable table = open(file, schema)) {
-      for (String name : schema.columnNames()) {
-        if (trained.contains(name) && !table.names().contains(name)) {
-          warnings.add(
-              "column '%s' is absent from %s, and imputed".formatted(name, nameOf("test", file)));
-        }
+  private RowGroups.Rows checkTest(
+      MappedTable table, AgreedSchema schema, List<String> trained, List<String> warnings) {
+    for (String name : schema.columnNames()) {
+      if (trained.contains(name) && !table.names().contains(name)) {
+        warnings.add(
+            "column '%s' is absent from %s, and imputed"
+                .formatted(name, nameOf("test", testFile.orElseThrow())));
       }
-      return SampleReader.all(table.samples(schema.data()), schema.data());
     }
+    return new RowGroups.Rows(table, table.samples(schema.data()));
   }
 
-  private MappedTable open(Path file, AgreedSchema schema) {
+  private MappedTable open(Path file, AgreedSchema schema, SiteColumns columns) {
     Set<String> used = new HashSet<>(schema.columnNames());
     used.add(schema.data().target().name());
     MappedTable table =
-        new MappedTable(file, mapping.columns(), "yes", used::contains, withTarget(schema.data()));
+        new MappedTable(
+            file,
+            mapping.columns(),
+            "yes",
+            name -> used.contains(name) || columns.isRead(name),
+            withTarget(schema.data()));
     if (Collections.disjoint(table.names(), schema.columnNames())) {
       throw new DataException(
               "%s has none of the schema's feature columns, such as '%s'; name them in the first row, or map them in site.conf"

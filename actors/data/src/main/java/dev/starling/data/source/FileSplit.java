@@ -199,12 +199,9 @@ final class FileSplit {
   private byte[] drawBy(
       RelatedRows.Key key, StratifiedHoldOut holdOut, List<String> clients, int[] rows) {
     isByTime = key.times() != null;
-    if (isByTime) {
-      return holdOut.latest(
-          Arrays.stream(rows).mapToDouble(row -> key.times()[row]).toArray(), key.column().name());
-    }
-    groups = RowCopies.numbered(Arrays.stream(rows).mapToLong(row -> key.groups()[row]).toArray());
-    return holdOut.grouped(groups, ids(clients, rows), classes(rows), key.column().name());
+    RelatedRows.Key drawn = key.of(rows);
+    groups = drawn.groups();
+    return drawn.split(holdOut, ids(clients, rows), classes(rows));
   }
 
   private boolean detectsRelatedRows() {
@@ -398,14 +395,18 @@ final class FileSplit {
     }
     if (known == null && reading.has(ReadingRule.STRATIFIED_SPLIT)) {
       all.addAll(SplitWarnings.ofClasses(data));
-      all.addAll(FileSamples.isTable(source) ? SplitWarnings.ofColumns(data) : List.of());
+      all.addAll(
+          FileSamples.isTable(source)
+              ? SplitWarnings.ofColumns(data.train(), data.schema())
+              : List.of());
       boolean drawsTest = source.option("test").isEmpty() && !hasTestRows;
       if (FileSamples.isTable(source)
           && source.option(HOLDOUT_BY).isEmpty()
           && (drawsTest || source.option("validation").isEmpty())
           && groups == null
           && !isByTime) {
-        all.addAll(SplitWarnings.ofRows(data, drawsTest ? "test" : "validation"));
+        all.addAll(
+            SplitWarnings.ofRows(data.train(), data.schema(), drawsTest ? "test" : "validation"));
       }
     }
     return new DataSplit(

@@ -278,7 +278,8 @@ public final class ShardedTable {
     if (main.meanWeight() > 0 && sample.validation().weights() == null) {
       notes.add(SampleWeights.UNWEIGHTED_VALIDATION);
     }
-    notes.addAll(key.known() == null ? SplitWarnings.ofColumns(sample) : List.of());
+    notes.addAll(
+        key.known() == null ? SplitWarnings.ofColumns(sample.train(), sample.schema()) : List.of());
     return new Summary(
         main,
         sample.withNotes(notes),

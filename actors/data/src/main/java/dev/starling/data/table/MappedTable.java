@@ -12,7 +12,9 @@ import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.SampleBlock;
+import dev.starling.data.sample.RowCopies;
 import dev.starling.data.sample.SampleFile;
+import dev.starling.data.sample.SplitWarnings;
 import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.encoding.ColumnEncoder;
@@ -32,6 +34,7 @@ import dev.starling.data.text.Spelling;
 import dev.starling.data.text.TextFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,6 +157,32 @@ public final class MappedTable implements AutoCloseable {
     return format.names().stream().filter(name -> !name.isEmpty()).toList();
   }
 
+  /**
+   * Returns the column whose name and values show that it identifies persons, or else things; "" if
+   * there is none.
+   *
+   * @param isCategory selects the columns of things that are ordinary categories
+   */
+  public String personColumn(Predicate<String> isCategory) {
+    Predicate<String> isPerson = SplitWarnings.PERSON.asMatchPredicate();
+    return Stream.of(isPerson, SplitWarnings.IDENTIFIER.asMatchPredicate().and(isCategory.negate()))
+        .flatMap(isNamed -> names().stream().filter(isNamed))
+        .filter(
+            name -> {
+              int[] groups = RowCopies.numbered(codes(name, new BitSet()));
+              return RelatedRows.areMany(name, groups)
+                  && (isPerson.test(name) || RelatedRows.repeat(groups));
+            })
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Returns a code per row that is equal for equal cells, and unique for a missing one. */
+  public long[] codes(String column, BitSet dropped) {
+    int size = Math.toIntExact(survey.column(0).rows()) - dropped.cardinality();
+    return table.codes(column.isEmpty() ? ABSENT : format.names().indexOf(column), dropped, size);
+  }
+
   /** Returns notes on how the table was read. The notes may quote cells. */
   public List<String> notes() {
     return Note.lines(table.notes());
@@ -262,7 +291,8 @@ public final class MappedTable implements AutoCloseable {
    *
    * @param columns the target is the last
    * @param needsNoTarget whether to include the rows without a target
-   * @param sink receives each block of a column of numbers or times, with the column's index
+   * @param sink receives each block of a column, with the column's index. A category is its index
+   *     in the summary, and −1 if it is missing or not counted
    * @throws DataException if a cell does not have its column's type
    */
   public List<ColumnSummary> summarize(
@@ -286,6 +316,9 @@ public final class MappedTable implements AutoCloseable {
             if (encoder.categories() != null) {
               Column cells = block.column(encoder.column());
               summaries.get(i).addCategories(cells, entry -> isMissing(encoder, cells, entry));
+              CategoryIndex index = counted.get(i);
+              double[] indices = cells.perEntry(entry -> index.find(cells.text(entry)));
+              sink.accept(new SampleBlock.Values(cells.codes(), indices), i);
             } else {
               SampleBlock.Values values = samples.column(i);
               summaries.get(i).addNumbers(values);

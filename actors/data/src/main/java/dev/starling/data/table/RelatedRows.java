@@ -6,6 +6,7 @@ import static dev.starling.data.sample.SplitWarnings.PERSON;
 import dev.starling.data.sample.HoldOutColumn;
 import dev.starling.data.sample.RowCopies;
 import dev.starling.data.sample.SampleFile;
+import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.table.encoding.ColumnEncoder;
 import dev.starling.data.table.format.TableFormat;
 import dev.starling.data.table.format.TableOptions;
@@ -59,6 +60,23 @@ public final class RelatedRows {
   /** A column, with either each sample's group, numbered from 0, or each sample's time. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   public record Key(HoldOutColumn column, int[] groups, double[] times) {
+    /** Returns the key of some samples, with their groups numbered anew. */
+    public Key of(int[] rows) {
+      return times == null
+          ? new Key(
+              column,
+              RowCopies.numbered(Arrays.stream(rows).mapToLong(row -> groups[row]).toArray()),
+              null)
+          : new Key(column, null, Arrays.stream(rows).mapToDouble(row -> times[row]).toArray());
+    }
+
+    /** Returns each sample's set; see {@link StratifiedHoldOut#grouped}. */
+    public byte[] split(StratifiedHoldOut holdOut, int[] clients, int[] classes) {
+      return times == null
+          ? holdOut.grouped(groups, clients, classes, column.name())
+          : holdOut.latest(times, column.name());
+    }
+
     /** Like {@link #areNew}, for test rows that are all samples but the ascending {@code rows}. */
     public boolean areNewBeside(int[] rows) {
       IntStream test =
@@ -140,11 +158,7 @@ public final class RelatedRows {
         .filter(column -> mayIdentify(column, byName))
         .limit(MAX_COLUMNS)
         .mapToObj(column -> new Key(named(column), groups(column), null))
-        .filter(
-            key ->
-                areMany(
-                    key.groups,
-                    PERSON.matcher(key.column.name()).matches() ? MIN_PERSONS : MIN_THINGS))
+        .filter(key -> repeat(key.groups) && areMany(key.column.name(), key.groups))
         .filter(key -> byName || sharesTargets(key.groups));
   }
 
@@ -174,17 +188,21 @@ public final class RelatedRows {
     return RowCopies.numbered(samples.codes(column));
   }
 
+  /** Returns whether a twentieth of the rows repeat a group. */
+  static boolean repeat(int[] groups) {
+    return 20L * (groups.length - RowCopies.count(groups)) >= groups.length;
+  }
+
   /**
-   * Returns whether a twentieth of the rows repeat a group, and there are at least {@code min}
-   * groups by the inverse Simpson index, to which the rare values of an ordinary category add
-   * little.
+   * Returns whether a column has the groups of an identifier. They are counted by the inverse
+   * Simpson index, to which the rare values of an ordinary category add little.
    */
-  private static boolean areMany(int[] groups, int min) {
+  static boolean areMany(String name, int[] groups) {
+    int min = PERSON.matcher(name).matches() ? MIN_PERSONS : MIN_THINGS;
     int[] sizes = new int[RowCopies.count(groups)];
     Arrays.stream(groups).forEach(group -> sizes[group]++);
     double squares = Arrays.stream(sizes).mapToDouble(size -> (double) size * size).sum();
-    return 20L * (groups.length - sizes.length) >= groups.length
-        && (double) groups.length * groups.length >= min * squares;
+    return (double) groups.length * groups.length >= min * squares;
   }
 
   /** Judges by the rows that have a time, which must be the majority. */

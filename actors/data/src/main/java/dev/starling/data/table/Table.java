@@ -3,6 +3,7 @@ package dev.starling.data.table;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.LoadProgress;
 import dev.starling.data.table.block.BlockStore;
+import dev.starling.data.table.block.Column;
 import dev.starling.data.table.block.ColumnBlock;
 import dev.starling.data.table.block.Selection;
 import dev.starling.data.table.format.Note;
@@ -14,8 +15,11 @@ import dev.starling.data.table.survey.TableSurvey;
 import dev.starling.data.table.survey.TotalRows;
 import dev.starling.data.text.DataFile;
 import dev.starling.data.text.NumberText;
+import dev.starling.random.RandomStream;
 import java.io.IOException;
+import java.nio.LongBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -125,6 +129,27 @@ record Table(
     } catch (IOException error) {
       throw DataFile.unreadable(name(), error);
     }
+  }
+
+  /**
+   * Returns a code for each of the {@code size} rows that are not dropped. It is equal for equal
+   * cells, also of two tables, and unique for a missing one.
+   */
+  long[] codes(int column, BitSet dropped, int size) {
+    LongBuffer codes = LongBuffer.allocate(size);
+    long firstMissing = RandomStream.scramble(name().hashCode());
+    int[] row = {0};
+    forEachBlock(
+        block -> {
+          Column cells = block.column(column);
+          for (char entry : cells.codes()) {
+            if (!dropped.get(row[0]++)) {
+              boolean isMissing = cells.isText(entry) && NumberText.isMissing(cells.text(entry));
+              codes.put(isMissing ? firstMissing + codes.position() : cells.code(entry));
+            }
+          }
+        });
+    return codes.array();
   }
 
   /** Surveys the rows that may be samples; see {@link TableSurvey#requireWholeRows}. */

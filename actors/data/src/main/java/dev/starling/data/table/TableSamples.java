@@ -22,9 +22,7 @@ import dev.starling.data.table.format.TableOptions;
 import dev.starling.data.table.survey.ColumnSummary;
 import dev.starling.data.table.survey.CountingLimit;
 import dev.starling.data.table.survey.TableSurvey;
-import dev.starling.data.text.NumberText;
 import java.nio.DoubleBuffer;
-import java.nio.LongBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -141,19 +139,8 @@ record TableSamples(
     return OptionColumns.ofSplit(name(), table.format(), targetColumn, column);
   }
 
-  /** Returns a code per sample that is equal for equal cells, and unique for a missing one. */
   long[] codes(int column) {
-    LongBuffer codes = LongBuffer.allocate(size);
-    forEachOfSamples(
-        any -> true,
-        block -> {
-          Column cells = block.column(column);
-          for (char entry : cells.codes()) {
-            boolean isMissing = cells.isText(entry) && NumberText.isMissing(cells.text(entry));
-            codes.put(isMissing ? Long.MAX_VALUE - codes.position() : cells.code(entry));
-          }
-        });
-    return codes.array();
+    return table.codes(column, dropped, size);
   }
 
   /** Returns each sample's value of a column of times, in seconds; −∞ if it is missing. */

@@ -62,11 +62,16 @@ final class Clinics {
 
   static SiteStatistics statistics(SiteTables site) {
     return SiteStatistics.fromJson(
-        site.statistics("disease", name -> true, Set.of(), MIN_ROWS).toJson());
+        site.statistics("disease", SiteColumns.of(name -> true, MIN_ROWS), Set.of()).toJson());
   }
 
   static SchemaDraft draft(SiteTables site, String target) {
     return SchemaDraft.of(
-        site.trainFile(), site.mapping(), target, name -> true, Set.of(), "", MIN_ROWS);
+        site.trainFile(),
+        site.mapping(),
+        target,
+        SiteColumns.of(name -> true, MIN_ROWS),
+        Set.of(),
+        "");
   }
 }

@@ -19,7 +19,8 @@ class PooledColumnTest {
   }
 
   private static SiteStatistics site(ColumnStatistics feature) {
-    return new SiteStatistics(1, List.of(feature), categories("ill", Map.of("no", 12L, "yes", 5L)));
+    return new SiteStatistics(
+        1, List.of(feature), categories("ill", Map.of("no", 12L, "yes", 5L)), List.of());
   }
 
   @Test

@@ -227,8 +227,8 @@ class SchemaMergeTest {
     SiteTables site = Clinics.site(folder, table(0, 50));
     Map<String, SiteStatistics> statistics =
         Map.of(
-            "a", site.statistics("disease", "age"::equals, Set.of(), 5),
-            "b", site.statistics("disease", "pulse"::equals, Set.of(), 5));
+            "a", site.statistics("disease", SiteColumns.of("age"::equals, 5), Set.of()),
+            "b", site.statistics("disease", SiteColumns.of("pulse"::equals, 5), Set.of()));
 
     assertThatThrownBy(() -> SchemaMerge.merge(statistics, ""))
         .isInstanceOfSatisfying(

@@ -42,8 +42,8 @@ class SiteDisclosureTest {
   void shouldGiveTheSameStatisticsOfAFeatureWhateverTheTarget() throws IOException {
     SiteTables tables = tables("99,,Ann,no");
 
-    assertThat(tables.statistics("chol", "age"::equals, Set.of(), 5).features())
-        .isEqualTo(tables.statistics("ill", "age"::equals, Set.of(), 5).features());
+    assertThat(tables.statistics("chol", SiteColumns.of("age"::equals, 5), Set.of()).features())
+        .isEqualTo(tables.statistics("ill", SiteColumns.of("age"::equals, 5), Set.of()).features());
   }
 
   @Test
@@ -55,7 +55,7 @@ class SiteDisclosureTest {
           "age,visits\n" + "40,1\n50,2\n".repeat(10) + "45," + rare + "\n");
       released.add(
           SiteTables.in(folder, SiteMapping.NONE)
-              .statistics("visits", "age"::equals, Set.of(), 5)
+              .statistics("visits", SiteColumns.of("age"::equals, 5), Set.of())
               .target());
     }
 
@@ -67,7 +67,7 @@ class SiteDisclosureTest {
   void shouldKeepTheNumberOfAnOffendingRowInTheLog() throws IOException {
     for (String row : new String[] {"50,200,Ann,maybe", "old,200,Ann,no"}) {
       SiteTables tables = tables(row);
-      Throwable error = catchThrowable(() -> tables.read(SCHEMA, 5));
+      Throwable error = catchThrowable(() -> tables.read(SCHEMA, SiteColumns.of(name -> false, 5)));
 
       assertThat(error).hasMessageContaining("row 22");
       assertThat(ShareableText.of(error).orElseThrow()).doesNotContain("22");
@@ -78,7 +78,7 @@ class SiteDisclosureTest {
   void shouldNotRevealASingleCellByAWarningAboutItsCase() throws IOException {
     SiteTables tables = tables("50,200,Smith,no");
 
-    assertThat(tables.read(SCHEMA, 5).warnings()).isEmpty();
+    assertThat(tables.read(SCHEMA, SiteColumns.of(name -> false, 5)).warnings()).isEmpty();
     assertThat(tables.read(SCHEMA).warnings()).singleElement().asString().contains("lower case");
   }
 }

@@ -95,10 +95,10 @@ class SiteTablesTest {
     Path file = Files.writeString(folder.resolve("wide.csv"), "x,y,z\n0,1\n1,2\n2,3\n3,0\n");
     SiteTables site = new SiteTables(file, Optional.empty(), SiteMapping.NONE);
 
-    assertThat(site.statistics("y", name -> true, Set.of(), 1).features())
+    assertThat(site.statistics("y", SiteColumns.of(name -> true, 1), Set.of()).features())
         .extracting(ColumnStatistics::name)
         .containsExactly("x");
-    assertThat(site.statistics("z", name -> true, Set.of(), 1).rows()).isZero();
+    assertThat(site.statistics("z", SiteColumns.of(name -> true, 1), Set.of()).rows()).isZero();
   }
 
   @Test
@@ -157,7 +157,7 @@ class SiteTablesTest {
   void shouldReleaseOnlyTheSelectedColumns() throws IOException {
     SiteTables site = Clinics.site(folder, table(0, 50));
 
-    assertThat(site.statistics("disease", "age"::equals, Set.of(), 5).toJson())
+    assertThat(site.statistics("disease", SiteColumns.of("age"::equals, 5), Set.of()).toJson())
         .contains("age")
         .doesNotContain("pulse", "pain");
   }
@@ -219,7 +219,8 @@ class SiteTablesTest {
     table.remove(0);
     SiteTables site = Clinics.site(folder, table);
 
-    assertThatThrownBy(() -> site.statistics(table.get(0).get(4), name -> true, Set.of(), 5))
+    assertThatThrownBy(
+            () -> site.statistics(table.get(0).get(4), SiteColumns.of(name -> true, 5), Set.of()))
         .hasMessageContaining("has no header");
     assertThatThrownBy(() -> site.read(schema)).hasMessageContaining("none of the schema's");
   }

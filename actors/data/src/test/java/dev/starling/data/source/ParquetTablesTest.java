@@ -9,6 +9,7 @@ import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.parquet.ParquetFiles;
 import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.schema.AgreedSchema;
+import dev.starling.data.schema.SiteColumns;
 import dev.starling.data.schema.SiteMapping;
 import dev.starling.data.schema.SiteTables;
 import dev.starling.data.table.block.ColumnBlock;
@@ -149,7 +150,8 @@ class ParquetTablesTest {
             DataSources.readAll(DataSource.parse(folder.toString()), schema, warning -> {}).size())
         .isEqualTo(60);
     assertThat(site.read(AgreedSchema.of(schema)).train().size()).isEqualTo(60);
-    assertThat(site.statistics("kind", "size"::equals, Set.of(), 1).rows()).isEqualTo(60);
+    assertThat(site.statistics("kind", SiteColumns.of("size"::equals, 1), Set.of()).rows())
+        .isEqualTo(60);
   }
 
   @Test

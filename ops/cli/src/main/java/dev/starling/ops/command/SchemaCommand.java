@@ -8,6 +8,7 @@ import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaDraft;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SchemaMerge;
+import dev.starling.data.schema.SiteColumns;
 import dev.starling.data.schema.SiteData;
 import dev.starling.data.schema.SiteMapping;
 import dev.starling.data.schema.SiteStatistics;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -157,7 +159,7 @@ public final class SchemaCommand extends BaseCommand implements Runnable {
     SiteTables tables =
         isSite ? SiteTables.in(place, mapping) : new SiteTables(place, Optional.empty(), mapping);
     if (check == null) {
-      propose(tables, policy);
+      propose(tables, policy, isSite ? policy::lists : name -> true);
     } else {
       check(tables, SchemaJson.read(check));
     }
@@ -221,7 +223,7 @@ public final class SchemaCommand extends BaseCommand implements Runnable {
     }
   }
 
-  private void propose(SiteTables tables, SitePolicy policy) {
+  private void propose(SiteTables tables, SitePolicy policy, Predicate<String> isListed) {
     List<String> names = tables.columns();
     without = ColumnList.resolve(ColumnList.parse(String.join(",", without)), names);
     categorical = ColumnList.resolve(ColumnList.parse(String.join(",", categorical)), names);
@@ -241,10 +243,13 @@ public final class SchemaCommand extends BaseCommand implements Runnable {
             tables.trainFile(),
             tables.mapping(),
             target != null ? target : defaultTarget(names),
-            name -> !without.contains(name) && policy.allowsColumn(name),
+            new SiteColumns(
+                name -> !without.contains(name) && policy.allowsColumn(name),
+                isListed,
+                "",
+                minRows == null ? policy.minCount() : minRows),
             Set.copyOf(categorical),
-            task == null ? "" : task,
-            minRows == null ? policy.minCount() : minRows);
+            task == null ? "" : task);
     draft.notes().forEach(this::note);
     write(SchemaJson.write(draft.schema()));
   }

@@ -1,6 +1,5 @@
 package dev.starling.ops.sites;
 
-import dev.starling.algorithm.Setting;
 import dev.starling.config.DerivedValue;
 import dev.starling.config.RunConfig;
 import dev.starling.config.SiteConfig;
@@ -97,7 +96,7 @@ final class SitesAgreement {
     warnings.clear();
     schema = declared.orElseGet(this::merge);
     Map<String, String> defaults = new TreeMap<>(linearModel(schema));
-    defaults.putAll(budget());
+
     defaults.putAll(fixedSchedule());
     if (!fixedSchedule().isEmpty()) {
       warnings.add(
@@ -177,6 +176,7 @@ final class SitesAgreement {
     holdings.forEach(
         (site, held) -> statistics.put(site, SiteStatistics.fromJson(held.statistics())));
     SchemaMerge.Result merged = SchemaMerge.merge(statistics, asked.config().text(Keys.TASK));
+    statistics.forEach((site, own) -> addWarnings(site, own.warnings()));
     merged.warnings().forEach(this::addWarnings);
     if (!survey.hasEmbeddings()) {
       merged.heavyTailed().stream().map(SitesText::heavyTail).forEach(warnings::add);
@@ -194,20 +194,6 @@ final class SitesAgreement {
             && survey.describe(RunKeys.admit(survey.keys())).endsOnPlateau()
         ? Map.of(Keys.SCHEDULE.name(), "cosine")
         : Map.of();
-  }
-
-  /** Gives a run without a budget of its own the most that every site's budget allows. */
-  private Map<String, String> budget() {
-    List<Answer.Holdings> budgets =
-        holdings.values().stream().filter(held -> held.epsilonLeft() > 0).toList();
-    if (budgets.isEmpty() || survey.settings().containsKey(Keys.DP_EPSILON.name())) {
-      return Map.of();
-    }
-    double epsilon = budgets.stream().mapToDouble(Answer.Holdings::epsilonLeft).min().orElseThrow();
-    double delta = budgets.stream().mapToDouble(Answer.Holdings::delta).min().orElseThrow();
-    return Map.of(
-        Keys.DP_EPSILON.name(), Setting.format(epsilon),
-        Keys.DP_DELTA.name(), Setting.format(Math.min(delta, Keys.DP_DELTA.range().max())));
   }
 
   /**
@@ -308,15 +294,6 @@ final class SitesAgreement {
               : "the linear model of the target";
       values.add(new DerivedValue(Keys.MODEL.name(), run().model(), reason, false));
     }
-    new TreeMap<>(budget())
-        .forEach(
-            (key, value) -> {
-              if (!given.containsKey(key)) {
-                values.add(
-                    new DerivedValue(
-                        key, value, "the most that every site's budget allows", false));
-              }
-            });
     values.addAll(unresolved().derived());
     if (given.containsKey(Keys.UPDATES.name())) {
       // Under tabular the user's number has become a shared limit, which is listed as derived.

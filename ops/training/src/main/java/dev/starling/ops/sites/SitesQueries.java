@@ -105,6 +105,8 @@ public record SitesQueries(KnownSites known, SiteSelection selection, SitesOutpu
     sites
         .askAll(new Question.GetStatistics(request), Answer.Holdings.class)
         .forEach((site, held) -> bySite.put(site, SiteStatistics.fromJson(held.statistics())));
+    bySite.forEach(
+        (site, own) -> own.warnings().forEach(line -> output.warn("site " + site + ": " + line)));
     List<PooledColumn> columns = PooledColumn.of(bySite.values());
     output.console().print(output.isJson() ? json(bySite, columns) : table(bySite, columns));
     return bySite;

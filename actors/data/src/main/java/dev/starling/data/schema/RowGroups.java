@@ -1,0 +1,76 @@
+package dev.starling.data.schema;
+
+import dev.starling.data.DataException;
+import dev.starling.data.SourceKind;
+import dev.starling.data.SourceSpec;
+import dev.starling.data.sample.HoldOutColumn;
+import dev.starling.data.sample.RowCopies;
+import dev.starling.data.sample.SampleFile;
+import dev.starling.data.table.MappedTable;
+import dev.starling.data.table.RelatedRows;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The rows of a site that belong together. Nothing of this may leave the site.
+ *
+ * @param persons of each training row, for {@code min-count}; {@code --holdout-by} has no effect
+ * @param groups of each training row and then of each test row: by the key if it has groups, and
+ *     otherwise by person
+ * @param key the column by which training rows are held out; empty for a random split
+ */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public record RowGroups(int[] persons, int[] groups, Optional<RelatedRows.Key> key) {
+  /** An open table, and its rows that have a target. */
+  record Rows(MappedTable table, SampleFile samples) {
+    long[] codes(String column) {
+      return table.codes(column, samples.dropped());
+    }
+  }
+
+  static RowGroups of(Rows train, Optional<Rows> test, SiteColumns columns) {
+    // Only the owner or an agreed schema can make an identifier an ordinary category.
+    String persons =
+        train.table.personColumn(
+            columns.isListed().or(AgreedSchema.of(train.samples.schema()).columnNames()::contains));
+    Optional<RelatedRows.Key> key =
+        columns.holdoutBy().isEmpty() ? detected(train, test) : stated(train, columns.heldBy());
+    String grouping =
+        key.filter(each -> each.times() == null).map(each -> each.column().name()).orElse(persons);
+    long[] codes =
+        Stream.concat(Stream.of(train), test.stream())
+            .flatMapToLong(rows -> Arrays.stream(rows.codes(grouping)))
+            .toArray();
+    return new RowGroups(RowCopies.numbered(train.codes(persons)), RowCopies.numbered(codes), key);
+  }
+
+  private static Optional<RelatedRows.Key> detected(Rows train, Optional<Rows> test) {
+    RelatedRows related = new RelatedRows(train.samples);
+    return related
+        .keys(test.isPresent())
+        .filter(key -> test.isEmpty() || related.areNew(key, test.get().samples))
+        .findFirst();
+  }
+
+  private static Optional<RelatedRows.Key> stated(Rows train, HoldOutColumn column) {
+    String file = train.samples.name();
+    if (column.name().isEmpty()) {
+      return Optional.empty();
+    }
+    if (!train.table.names().contains(column.name())) {
+      throw DataException.shared(
+          file, "the table lacks the column of --holdout-by; its name must match, or be mapped");
+    }
+    return column
+        .times(
+            file, train.samples.cells(column.name()), SourceSpec.of(SourceKind.TABLE, Path.of("")))
+        .map(times -> new RelatedRows.Key(column, null, times))
+        .or(
+            () ->
+                Optional.of(
+                    new RelatedRows.Key(
+                        column, RowCopies.numbered(train.codes(column.name())), null)));
+  }
+}

@@ -1,0 +1,143 @@
+package dev.starling.data.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.starling.data.table.RelatedRows;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The columns that a site keeps at home, and those by which its rows belong together. */
+class SiteIdentifiersTest {
+  private static final int ROWS = 600;
+  private static final SiteColumns UNLISTED = SiteColumns.of(name -> true, 5);
+  private static final SiteColumns LISTED = new SiteColumns(name -> true, name -> true, "", 5);
+
+  @TempDir private Path folder;
+
+  /** Writes a table with the columns x and ill after the given ones. */
+  private Path table(String header, IntFunction<String> cellsOfRow) throws IOException {
+    Stream<String> rows =
+        IntStream.range(0, ROWS)
+            .mapToObj(
+                row -> cellsOfRow.apply(row) + "," + row % 7 + (row % 11 < 5 ? ",no" : ",yes"));
+    return Files.write(
+        Files.createTempFile(folder, "table", ".csv"),
+        Stream.concat(Stream.of(header + ",x,ill"), rows).toList());
+  }
+
+  private SiteTables site(String header, IntFunction<String> cellsOfRow) throws IOException {
+    return new SiteTables(table(header, cellsOfRow), Optional.empty(), SiteMapping.NONE);
+  }
+
+  private static SiteStatistics statistics(SiteTables site, SiteColumns columns) {
+    return site.statistics("ill", columns, Set.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "town, t, 40, false, false",
+    "town, t, 41, true, false",
+    "weight, 1, 100, false, false",
+    "ward_id, 1, 8, false, false",
+    "device_id, 1, 100, true, false",
+    "patient, p, 8, true, false",
+    "patient, p, 20, true, true",
+    "patient_id, 1, 100, true, true"
+  })
+  void shouldWithholdAnIdentifierUnlessItIsAListedCategory(
+      String name, String prefix, int values, boolean isWithheld, boolean isWithheldIfListed)
+      throws IOException {
+    SiteTables site = site(name, row -> prefix + row % values);
+    SiteStatistics unlisted = statistics(site, UNLISTED);
+
+    assertThat(unlisted.withheld().contains(name)).isEqualTo(isWithheld);
+    assertThat(unlisted.features()).hasSize(isWithheld ? 1 : 2);
+    assertThat(statistics(site, LISTED).withheld().contains(name)).isEqualTo(isWithheldIfListed);
+    assertThat(Clinics.draft(site, "ill").schema().columnNames()).hasSize(isWithheld ? 1 : 2);
+  }
+
+  @Test
+  void shouldCountPersonsBehindCategoriesAndMomentsAlsoIfTheirColumnIsNoFeature()
+      throws IOException {
+    SiteTables site =
+        site("patient,job,dose", row -> row / 6 + (row < 24 ? ",pilot," + row : ",clerk,0"));
+
+    List<ColumnStatistics> released =
+        statistics(site, SiteColumns.of(Set.of("job", "dose")::contains, 5)).features();
+
+    assertThat(released.get(0).categories()).containsOnlyKeys("clerk");
+    assertThat(released.get(1).mean()).isNull();
+  }
+
+  @Test
+  void shouldNameManyClassesOnlyOfAListedTarget() throws IOException {
+    SiteTables site = site("town,code", row -> "t" + row % 41 + "," + row % 41);
+
+    assertThatThrownBy(() -> site.statistics("town", UNLISTED, Set.of()))
+        .hasMessageContaining("list it by name");
+    assertThat(site.statistics("code", UNLISTED, Set.of()).target().categories()).isEmpty();
+    for (String target : List.of("town", "code")) {
+      assertThat(site.statistics(target, LISTED, Set.of()).target().categories()).hasSize(41);
+    }
+  }
+
+  @Test
+  void shouldLeaveOutAColumnThatOneSiteWithholds() throws IOException {
+    SiteTables site = site("town", row -> "t" + row % 41);
+    SiteStatistics listed = statistics(site, LISTED);
+
+    SchemaMerge.Result merged =
+        SchemaMerge.merge(Map.of("a", listed, "b", listed, "c", statistics(site, UNLISTED)), "");
+
+    assertThat(merged.schema().columnNames()).containsExactly("x");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"m, f, male, female", "0, 1, 1, 2"})
+  void shouldNameAColumnThatOneSiteCodesDifferently(
+      String one, String other, String ownOne, String ownOther) throws IOException {
+    SiteStatistics usual = statistics(site("sex", row -> row % 3 == 0 ? one : other), UNLISTED);
+    SiteStatistics odd = statistics(site("sex", row -> row % 3 == 0 ? ownOne : ownOther), UNLISTED);
+
+    Map<String, List<String>> warnings =
+        SchemaMerge.merge(Map.of("a", usual, "b", usual, "c", odd), "").warnings();
+
+    assertThat(warnings).containsOnlyKeys("c");
+    assertThat(warnings.get("c")).singleElement().asString().contains("column 'sex'");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0, ''", "600, 0, patient", "0, 600, day"})
+  void shouldHoldOutByTheColumnInWhichTheTestRowsAreNew(int patients, int days, String column)
+      throws IOException {
+    LocalDate first = LocalDate.of(2020, 1, 1);
+    SiteTables site =
+        new SiteTables(
+            table("patient,day", row -> row / 6 + "," + first.plusDays(row)),
+            Optional.of(
+                table(
+                    "patient,day", row -> (patients + row / 6) + "," + first.plusDays(days + row))),
+            SiteMapping.NONE);
+    AgreedSchema schema = SchemaMerge.merge(Map.of("a", statistics(site, UNLISTED)), "").schema();
+
+    RowGroups groups = site.read(schema, UNLISTED).groups();
+
+    assertThat(groups.key().map(RelatedRows.Key::column).map(each -> each.name()).orElse(""))
+        .isEqualTo(column);
+    assertThat(groups.groups()[ROWS] == groups.groups()[0]).isEqualTo(patients == 0);
+  }
+}
