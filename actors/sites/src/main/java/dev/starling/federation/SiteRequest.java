@@ -75,6 +75,9 @@ public record SiteRequest(
     int waitSeconds,
     @AddedKey String embeddings)
     implements SiteRequestBuilder.With {
+  /** Sites that may start a run. Each sends heartbeats to all others. */
+  public static final int MAX_SITES = 128;
+
   /** Learner slots for sites that join after the start. */
   public static final int SPARE_SLOTS = 8;
 

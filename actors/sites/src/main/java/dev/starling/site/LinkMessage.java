@@ -15,7 +15,7 @@ public sealed interface LinkMessage extends SiteMessage {
   record Hello(int protocol, String version, String cluster, String name, String address)
       implements LinkMessage {}
 
-  /** Keeps a connection open, and lists the addresses to which the sender is connected. */
+  /** Keeps a connection open, and lists the sender's links that it has not listed there yet. */
   record Presence(List<String> addresses) implements LinkMessage {}
 
   /** Says that the sending site shuts down. The receiver acknowledges it by hanging up. */
@@ -24,6 +24,6 @@ public sealed interface LinkMessage extends SiteMessage {
   /** Asks a site to connect to the address in the sender's {@link Hello}. */
   record CallBack() implements LinkMessage {}
 
-  /** Answers a {@link CallBack}. */
+  /** Answers a {@link CallBack}; a site without room for a link sends a failure instead. */
   record CalledBack(boolean isReached) implements LinkMessage {}
 }

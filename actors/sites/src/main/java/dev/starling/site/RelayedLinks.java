@@ -72,6 +72,12 @@ final class RelayedLinks {
     return provenNs.keySet();
   }
 
+  /** Returns whether a nonce of this site or of another is on its way through this one. */
+  boolean isInUse() {
+    return nonce.isPresent()
+        || peers.linked().stream().anyMatch(peer -> !heardNonces.getOrDefault(peer.name, Map.of()).isEmpty());
+  }
+
   void onHeartbeat(String from, RunMessage.Heartbeat heartbeat) {
     heardNonces.put(from, heartbeat.nonces());
     for (LivenessProof proof : heartbeat.proofs().stream().limit(peers.slots()).toList()) {

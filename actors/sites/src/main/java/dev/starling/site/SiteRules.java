@@ -67,6 +67,12 @@ final class SiteRules {
   /** Checks a run as far as a survey describes it, and returns the run. */
   RunDescription training() {
     check.requireSites(Set.copyOf(request.siteNames()).size());
+    if (request.sites().size() > SiteRequest.MAX_SITES) {
+      throw new RefusedException(
+          PolicyRule.RUN_KEYS,
+          "a run starts with at most %d sites, not %d: choose some with --only-sites"
+              .formatted(SiteRequest.MAX_SITES, request.sites().size()));
+    }
     if (request.waitSeconds() < SiteRequest.MIN_WAIT_SECONDS
         || request.waitSeconds() > SiteRequest.MAX_WAIT_SECONDS) {
       throw new RefusedException(

@@ -38,6 +38,11 @@ import java.util.stream.Stream;
  */
 final class SiteRun implements AutoCloseable {
   static final long HEARTBEAT_NS = 250_000_000;
+
+  /** Leaves a late heartbeat more than half of {@link RunPeer#SILENT_NS}. */
+  private static final long MAX_HEARTBEAT_NS = 750_000_000;
+
+  private static final long HEARTBEAT_NS_PER_PEER = 50_000_000;
   private static final long SAVE_NS = 2_000_000_000;
   private static final long INVITE_NS = 1_000_000_000;
   private static final long RETRY_NS = 5_000_000_000L;
@@ -176,7 +181,13 @@ final class SiteRun implements AutoCloseable {
       }
     }
     announce(nowNs);
-    return Math.min(dueNs, heartbeatNs + HEARTBEAT_NS);
+    return Math.min(dueNs, heartbeatNs + heartbeatIntervalNs());
+  }
+
+  /** Many sites send fewer heartbeats, unless they seek a quorum or relay proofs, which expire. */
+  private long heartbeatIntervalNs() {
+    long intervalNs = Math.min(MAX_HEARTBEAT_NS, peers.all().size() * HEARTBEAT_NS_PER_PEER);
+    return intervalNs > HEARTBEAT_NS && hadQuorum && !relayed.isInUse() ? intervalNs : HEARTBEAT_NS;
   }
 
   private void advanceClock(long nowNs) {
@@ -620,7 +631,7 @@ final class SiteRun implements AutoCloseable {
         && elapsedNs > 0) {
       site.log().info("run {}: enough sites can exchange models again", id());
     }
-    if (state.differsFrom(announced) || nowNs - heartbeatNs >= HEARTBEAT_NS) {
+    if (state.differsFrom(announced, request.quorum()) || nowNs - heartbeatNs >= heartbeatIntervalNs()) {
       announced = state;
       heartbeatNs = nowNs;
       sendHeartbeats(state, nowNs);

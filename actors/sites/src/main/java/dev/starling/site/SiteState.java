@@ -95,11 +95,14 @@ public record SiteState(
     }
   }
 
-  /** Returns whether peers should hear of the change from {@code before} without delay. */
-  boolean differsFrom(SiteState before) {
+  /**
+   * Returns whether peers should hear of the change from {@code before} without delay. They only
+   * compare the number of links with the quorum.
+   */
+  boolean differsFrom(SiteState before, int quorum) {
     return phase != before.phase
         || isDone != before.isDone
-        || links != before.links
+        || (links + 1 >= quorum) != (before.links + 1 >= quorum)
         || !leader.equals(before.leader)
         || !vote.equals(before.vote)
         || !marks.equals(before.marks);

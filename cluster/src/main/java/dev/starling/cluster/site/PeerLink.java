@@ -5,6 +5,9 @@ import dev.starling.platform.Daemons;
 import dev.starling.site.LinkMessage;
 import dev.starling.site.SiteMessage;
 import java.io.IOException;
+import java.util.List;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -21,15 +24,13 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerLink implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
-  private static final long RETRY_MS = 1_000;
-
-  /** A policy changes only with a restart, so an excluded link is tried less often. */
-  private static final long EXCLUDED_RETRY_MS = 10_000;
+  private static final long MIN_RETRY_NS = 1_000_000_000;
+  private static final long MAX_RETRY_NS = 10_000_000_000L;
 
   private final String address;
   private final PeerFilter filter;
   private final Party self;
-  private final Supplier<LinkMessage.Presence> presence;
+  private final Supplier<List<String>> linkedAddresses;
   private final BlockingQueue<SiteMessage> queue = new LinkedBlockingQueue<>();
   private final Semaphore wakeUps = new Semaphore(0);
   private final Thread thread;
@@ -43,14 +44,21 @@ final class PeerLink implements AutoCloseable {
   private volatile long aliveNs = SystemNanoClock.INSTANCE.nanoTime();
   private volatile boolean isClosed;
   private String lastProblem = "";
-  private boolean isExcluded;
 
-  PeerLink(String address, Party self, PeerFilter filter, Supplier<LinkMessage.Presence> presence) {
+  PeerLink(String address, Party self, PeerFilter filter, Supplier<List<String>> linkedAddresses) {
     this.address = address;
     this.self = self;
     this.filter = filter;
-    this.presence = presence;
+    this.linkedAddresses = linkedAddresses;
     thread = Daemons.start("site-link-" + address, this::run);
+  }
+
+  /**
+   * Returns the pause before an address is dialled again. The pauses grow exponentially, and prolong
+   * an outage by an eighth at most.
+   */
+  static long retryNs(long silentNs) {
+    return Math.max(MIN_RETRY_NS, Math.min(MAX_RETRY_NS, silentNs / 8));
   }
 
   String address() {
@@ -94,10 +102,7 @@ final class PeerLink implements AutoCloseable {
     try {
       while (!isClosed) {
         connectAndFeed();
-        boolean unused =
-            isClosed
-                || wakeUps.tryAcquire(
-                    isExcluded ? EXCLUDED_RETRY_MS : RETRY_MS, TimeUnit.MILLISECONDS);
+        boolean unused = isClosed || wakeUps.tryAcquire(retryNs(idleNs()), TimeUnit.NANOSECONDS);
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
@@ -105,7 +110,6 @@ final class PeerLink implements AutoCloseable {
   }
 
   private void connectAndFeed() throws InterruptedException {
-    isExcluded = false;
     try (SiteConnection opened =
         SiteConnection.open(HostPort.parse(address, 0), self, filter::admits)) {
       name = opened.siteName();
@@ -119,7 +123,6 @@ final class PeerLink implements AutoCloseable {
       // connection at that site's next sign of life, and discard what the site has not read yet.
       watcher.join();
     } catch (ExcludedException excluded) {
-      isExcluded = true;
       name = "";
       if (!excluded.getMessage().equals(lastProblem)) {
         lastProblem = excluded.getMessage();
@@ -145,12 +148,13 @@ final class PeerLink implements AutoCloseable {
   private void feed(SiteConnection opened) throws IOException, InterruptedException {
     long intervalNs = TimeUnit.MILLISECONDS.toNanos(SiteConnection.KEEP_ALIVE_MS);
     long presenceDueNs = SystemNanoClock.INSTANCE.nanoTime();
+    Set<String> listed = new HashSet<>();
     SiteMessage message = null;
     while (!(message instanceof LinkMessage.Goodbye)) {
       long leftNs = presenceDueNs - SystemNanoClock.INSTANCE.nanoTime();
       message = leftNs > 0 ? queue.poll(leftNs, TimeUnit.NANOSECONDS) : null;
       if (message == null) {
-        message = presence.get();
+        message = new LinkMessage.Presence(linkedAddresses.get().stream().filter(listed::add).toList());
         presenceDueNs = SystemNanoClock.INSTANCE.nanoTime() + intervalNs;
       }
       opened.send(message);

@@ -44,7 +44,7 @@ import org.agrona.concurrent.SystemNanoClock;
  */
 final class SiteConnection implements AutoCloseable {
   static final int SILENCE_MS = 10_000;
-  static final long KEEP_ALIVE_MS = 1_000;
+  static final long KEEP_ALIVE_MS = 3_000;
 
   /** Covers two lost SYNs. */
   private static final int CONNECT_MS = 4_000;

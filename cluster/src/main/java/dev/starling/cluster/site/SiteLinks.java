@@ -2,7 +2,6 @@ package dev.starling.cluster.site;
 
 import dev.starling.federation.SiteRequest;
 import dev.starling.site.Answer;
-import dev.starling.site.LinkMessage;
 import dev.starling.site.RunMessage;
 import dev.starling.site.SiteNetwork;
 import java.util.List;
@@ -21,7 +20,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * Thread-safe.
  */
 final class SiteLinks implements SiteNetwork, AutoCloseable {
-  /** Bounds the threads and connections that other sites can make this one start. */
+  /** Sites of a federation; bounds the threads and connections that others make this one start. */
   static final int MAX_SITES = 256;
 
   /** Longer than any run waits for a site. */
@@ -67,8 +66,8 @@ final class SiteLinks implements SiteNetwork, AutoCloseable {
     PeerLink known = byAddress.get(address);
     if (known != null) {
       known.refresh();
-    } else if (!isClosed && !address.equals(self.address()) && byAddress.size() < MAX_SITES) {
-      byAddress.put(address, new PeerLink(address, self, filter, this::presence));
+    } else if (!isClosed && !address.equals(self.address()) && hasRoomFor(address)) {
+      byAddress.put(address, new PeerLink(address, self, filter, this::linkedAddresses));
     }
   }
 
@@ -77,9 +76,12 @@ final class SiteLinks implements SiteNetwork, AutoCloseable {
     addresses.stream().filter(address -> !byAddress.containsKey(address)).forEach(this::connect);
   }
 
-  private LinkMessage.Presence presence() {
-    return new LinkMessage.Presence(
-        byAddress.values().stream().filter(PeerLink::isConnected).map(PeerLink::address).toList());
+  private List<String> linkedAddresses() {
+    return byAddress.values().stream().filter(PeerLink::isConnected).map(PeerLink::address).toList();
+  }
+
+  boolean hasRoomFor(String address) {
+    return byAddress.size() < MAX_SITES - 1 || byAddress.containsKey(address);
   }
 
   boolean isConnected(String address) {

@@ -1,6 +1,7 @@
 package dev.starling.cluster.site;
 
 import dev.starling.cluster.HostPort;
+import dev.starling.federation.SiteFault;
 import dev.starling.platform.Daemons;
 import dev.starling.policy.RefusedException;
 import dev.starling.site.Answer;
@@ -119,6 +120,8 @@ final class SiteListener implements AutoCloseable {
       links.onGoodbye(connection.siteName());
       // The other site waits for this as the acknowledgement.
       connection.close();
+    } else if (message instanceof LinkMessage.CallBack && !links.hasRoomFor(connection.siteAddress())) {
+      connection.send(new Answer.Failure(SiteFault.NONE));
     } else if (message instanceof LinkMessage.CallBack) {
       CompletableFuture<Boolean> isReached = new CompletableFuture<>();
       Daemons.start("site-call-back", () -> isReached.complete(reaches(connection.siteAddress())));

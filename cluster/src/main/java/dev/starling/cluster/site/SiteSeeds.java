@@ -3,12 +3,15 @@ package dev.starling.cluster.site;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.platform.Daemons;
+import dev.starling.site.Answer;
 import dev.starling.site.LinkMessage;
+import dev.starling.site.SiteMessage;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.SystemNanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +21,6 @@ import org.slf4j.LoggerFactory;
  */
 final class SiteSeeds implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SiteSeeds.class);
-  private static final long RETRY_MS = 1_000;
 
   /** A seed that restarts, or an outage in one direction, can make one attempt look final. */
   private static final int ATTEMPTS_TO_FAIL = 2;
@@ -53,9 +55,11 @@ final class SiteSeeds implements AutoCloseable {
     String address = "";
     String said = "";
     int failures = 0;
+    long aliveNs = SystemNanoClock.INSTANCE.nanoTime();
     try {
       do {
         if (address.equals(self.address()) || links.isConnected(address)) {
+          aliveNs = SystemNanoClock.INSTANCE.nanoTime();
           continue;
         }
         try {
@@ -78,7 +82,7 @@ final class SiteSeeds implements AutoCloseable {
             said = problem;
           }
         }
-      } while (!closed.await(RETRY_MS, TimeUnit.MILLISECONDS));
+      } while (!closed.await(PeerLink.retryNs(SystemNanoClock.INSTANCE.nanoTime() - aliveNs), TimeUnit.NANOSECONDS));
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
@@ -91,10 +95,16 @@ final class SiteSeeds implements AutoCloseable {
     }
     try (SiteConnection connection = SiteConnection.open(seed, self, links.filter()::admits)) {
       links.connect(connection.siteAddress());
-      if (!connection.siteAddress().equals(self.address())
-          && connection
-              .call(new LinkMessage.CallBack())
-              .equals(new LinkMessage.CalledBack(false))) {
+      if (connection.siteAddress().equals(self.address())) {
+        return self.address();
+      }
+      SiteMessage reply = connection.call(new LinkMessage.CallBack());
+      if (reply instanceof Answer.Failure) {
+        throw new MisfitException(
+            "site %s already knows %d sites, which is the limit of a federation: start another with its own --cluster-name"
+                .formatted(connection.siteName(), SiteLinks.MAX_SITES), null);
+      }
+      if (reply.equals(new LinkMessage.CalledBack(false))) {
         throw new MisfitException(
             "this site cannot be reached from outside: it reaches site %s, which cannot connect back to %s. Open or forward that TCP port, or use a VPN hub: see %s"
                 .formatted(connection.siteName(), self.address(), SiteClient.VPN_PAGE),

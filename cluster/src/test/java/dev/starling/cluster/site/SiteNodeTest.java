@@ -36,6 +36,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -184,6 +185,45 @@ class SiteNodeTest {
       assertThat(site.status().nodes()).hasSize(1);
       assertThat(site.ready()).isNotDone();
     }
+  }
+
+  @Test
+  void shouldRefuseToJoinAFederationThatIsFull(@TempDir Path ofSouth) throws IOException {
+    try (SiteNode seed = start(north, "");
+        SiteConnection ofSite =
+            SiteConnection.open(address(seed), new Party(south, "1.0", CLUSTER, "south", seed.address()))) {
+      // Malformed, so that nothing is dialled.
+      ofSite.send(new LinkMessage.Presence(
+          IntStream.range(1, SiteLinks.MAX_SITES).mapToObj(site -> LOOPBACK + ":x" + site).toList()));
+      assertThat(ofSite.call(new Question.GetStatus())).isInstanceOf(Answer.Status.class);
+
+      try (SiteNode site = start(ofSouth, south, "", List.of(address(seed)))) {
+        assertThatExceptionOfType(CompletionException.class)
+            .isThrownBy(site.ready()::join)
+            .withMessageContaining("site north already knows 256 sites");
+      }
+    }
+  }
+
+  @Test
+  void shouldListAnAddressOnlyOnceOnALink() throws IOException {
+    try (SiteNode site = start(north, "");
+        ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Party peer = new Party(south, "1.0", CLUSTER, "south", LOOPBACK + ":" + server.getLocalPort());
+      SiteConnection.open(address(site), peer).close();
+
+      try (SiteConnection link = SiteConnection.accept(server.accept(), peer, any -> true)) {
+        assertThat(link.receive(() -> {})).isEqualTo(new LinkMessage.Presence(List.of(peer.address())));
+        assertThat(link.receive(() -> {})).isEqualTo(new LinkMessage.Presence(List.of()));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "8, 1", "40, 5", "80, 10", "86400, 10"})
+  void shouldDialASilentAddressLessAndLessOften(long silentSeconds, long pauseSeconds) {
+    assertThat(PeerLink.retryNs(TimeUnit.SECONDS.toNanos(silentSeconds)))
+        .isEqualTo(TimeUnit.SECONDS.toNanos(pauseSeconds));
   }
 
   @Test

@@ -37,6 +37,11 @@ import org.agrona.concurrent.SystemNanoClock;
  */
 final class SitesFollower {
   private static final long POLL_MS = 200;
+
+  /** Each answer lists all sites, so many sites are asked less often. */
+  private static final long POLL_MS_PER_SITE = 50;
+
+  private static final long MAX_POLL_MS = 1_000;
   private static final long PROGRESS_NS = 2_000_000_000;
 
   /** After the last site that works has ended, the time in which the others may still answer. */
@@ -150,7 +155,8 @@ final class SitesFollower {
       if (!isWorking && haveAllAnswered && (areAllSettled() || nowNs - workedNs >= patienceNs)) {
         return latest();
       }
-      new SleepingMillisIdleStrategy(POLL_MS).idle();
+      long pauseMs = Math.min(MAX_POLL_MS, sites.size() * POLL_MS_PER_SITE);
+      new SleepingMillisIdleStrategy(Math.max(POLL_MS, pauseMs)).idle();
     }
   }
 
