@@ -9,7 +9,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param elapsedNs the run's clock, which stands still while the site waits for others
  * @param updates the site's position in the run, including updates that it skipped after an absence
  * @param steps mini-batches that the site has trained on
- * @param bytesSent bytes of the pushes, without TLS and TCP
+ * @param bytesSent bytes of the pushes, before compression, and without TLS and TCP
  * @param bits per parameter of the latest push; 0 before the first
  * @param waitedNs time in which the site took no steps because too few sites could exchange models
  * @param meanUpdates the progress toward a limit that all sites share; 0 in any other run

@@ -75,7 +75,8 @@ final class RelayedLinks {
   /** Returns whether a nonce of this site or of another is on its way through this one. */
   boolean isInUse() {
     return nonce.isPresent()
-        || peers.linked().stream().anyMatch(peer -> !heardNonces.getOrDefault(peer.name, Map.of()).isEmpty());
+        || peers.linked().stream()
+            .anyMatch(peer -> !heardNonces.getOrDefault(peer.name, Map.of()).isEmpty());
   }
 
   void onHeartbeat(String from, RunMessage.Heartbeat heartbeat) {

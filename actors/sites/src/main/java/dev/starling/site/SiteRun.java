@@ -631,7 +631,8 @@ final class SiteRun implements AutoCloseable {
         && elapsedNs > 0) {
       site.log().info("run {}: enough sites can exchange models again", id());
     }
-    if (state.differsFrom(announced, request.quorum()) || nowNs - heartbeatNs >= heartbeatIntervalNs()) {
+    if (state.differsFrom(announced, request.quorum())
+        || nowNs - heartbeatNs >= heartbeatIntervalNs()) {
       announced = state;
       heartbeatNs = nowNs;
       sendHeartbeats(state, nowNs);

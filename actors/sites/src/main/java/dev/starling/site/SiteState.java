@@ -14,7 +14,8 @@ import java.util.List;
  * @param leader the site whose proposal for the mean it would follow; empty if there is none
  * @param vote the sites of the mean for which it has voted; empty before the vote
  * @param hasMean whether it has the decided mean
- * @param endCause why the training ended: a {@link RunEnd#label}; empty while it goes on
+ * @param endCause why the training ended: a {@link dev.starling.summary.RunEnd#label}; empty while
+ *     it goes on
  * @param fault set in the phase {@link Phase#FAULT}
  * @param hasDiverged whether its model is no longer finite
  * @param marks one, if the run pools its validation losses

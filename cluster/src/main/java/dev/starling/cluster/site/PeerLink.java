@@ -5,8 +5,8 @@ import dev.starling.platform.Daemons;
 import dev.starling.site.LinkMessage;
 import dev.starling.site.SiteMessage;
 import java.io.IOException;
-import java.util.List;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -54,8 +54,8 @@ final class PeerLink implements AutoCloseable {
   }
 
   /**
-   * Returns the pause before an address is dialled again. The pauses grow exponentially, and prolong
-   * an outage by an eighth at most.
+   * Returns the pause before an address is dialled again. The pauses grow exponentially, and
+   * prolong an outage by an eighth at most.
    */
   static long retryNs(long silentNs) {
     return Math.max(MIN_RETRY_NS, Math.min(MAX_RETRY_NS, silentNs / 8));
@@ -154,7 +154,8 @@ final class PeerLink implements AutoCloseable {
       long leftNs = presenceDueNs - SystemNanoClock.INSTANCE.nanoTime();
       message = leftNs > 0 ? queue.poll(leftNs, TimeUnit.NANOSECONDS) : null;
       if (message == null) {
-        message = new LinkMessage.Presence(linkedAddresses.get().stream().filter(listed::add).toList());
+        message =
+            new LinkMessage.Presence(linkedAddresses.get().stream().filter(listed::add).toList());
         presenceDueNs = SystemNanoClock.INSTANCE.nanoTime() + intervalNs;
       }
       opened.send(message);

@@ -36,7 +36,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * One connection to or from a site. Each side first sends {@link SiteFoundException#PROTOCOL_NAME}
  * and its {@link LinkMessage.Hello}; a site that refuses another's link sends a failure in its
  * place. A message is its length as a big-endian int, and its bytes; a length of 0 only shows that
- * the sender is alive.
+ * the sender is alive, and a negative one is that of a message under {@link LinkCompression}.
  *
  * <p>A connection on which nothing arrives for {@value #SILENCE_MS} ms is given up, because TCP
  * backs off for as long as an outage has lasted, and a new connection works at once. One thread may
@@ -59,6 +59,7 @@ final class SiteConnection implements AutoCloseable {
   private final Socket plain;
   private final DataInputStream in;
   private final DataOutputStream out;
+  private final LinkCompression compression = new LinkCompression();
   private final Caller caller;
   private final LinkMessage.Hello hello;
   private long keptAliveNs = SystemNanoClock.INSTANCE.nanoTime();
@@ -238,11 +239,13 @@ final class SiteConnection implements AutoCloseable {
   }
 
   void send(SiteMessage message) throws IOException {
-    write(SiteCodec.encode(message));
+    byte[] bytes = SiteCodec.encode(message);
+    write(bytes, LinkCompression.suits(message, bytes.length));
   }
 
-  private synchronized void write(byte[] bytes) throws IOException {
-    out.writeInt(bytes.length);
+  private synchronized void write(byte[] message, boolean compresses) throws IOException {
+    byte[] bytes = compresses ? compression.compress(message) : message;
+    out.writeInt(compresses ? -bytes.length : bytes.length);
     out.write(bytes);
     out.flush();
   }
@@ -252,7 +255,7 @@ final class SiteConnection implements AutoCloseable {
     long nowNs = SystemNanoClock.INSTANCE.nanoTime();
     if (TimeUnit.NANOSECONDS.toMillis(nowNs - keptAliveNs) >= KEEP_ALIVE_MS / 2) {
       keptAliveNs = nowNs;
-      write(new byte[0]);
+      write(new byte[0], false);
     }
   }
 
@@ -268,6 +271,8 @@ final class SiteConnection implements AutoCloseable {
     while (length == 0) {
       length = in.readInt();
     }
+    boolean isCompressed = length < 0;
+    length = Math.abs(length);
     if (length < 0 || length > SiteCodec.MAX_MESSAGE_BYTES) {
       throw new ProtocolException("a message claims " + length + " bytes");
     }
@@ -279,7 +284,7 @@ final class SiteConnection implements AutoCloseable {
       in.readFully(bytes, read, Math.min(CHUNK_BYTES, length - read));
     }
     try {
-      return SiteCodec.decode(bytes);
+      return SiteCodec.decode(isCompressed ? compression.decompress(bytes) : bytes);
     } catch (IllegalArgumentException malformed) {
       throw new IOException(malformed.getMessage(), malformed);
     }
@@ -298,7 +303,7 @@ final class SiteConnection implements AutoCloseable {
 
   private void writeOrClose(byte[] bytes) {
     try {
-      write(bytes);
+      write(bytes, false);
     } catch (IOException broken) {
       close();
     }

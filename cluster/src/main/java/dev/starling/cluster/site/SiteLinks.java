@@ -77,7 +77,10 @@ final class SiteLinks implements SiteNetwork, AutoCloseable {
   }
 
   private List<String> linkedAddresses() {
-    return byAddress.values().stream().filter(PeerLink::isConnected).map(PeerLink::address).toList();
+    return byAddress.values().stream()
+        .filter(PeerLink::isConnected)
+        .map(PeerLink::address)
+        .toList();
   }
 
   boolean hasRoomFor(String address) {

@@ -120,7 +120,8 @@ final class SiteListener implements AutoCloseable {
       links.onGoodbye(connection.siteName());
       // The other site waits for this as the acknowledgement.
       connection.close();
-    } else if (message instanceof LinkMessage.CallBack && !links.hasRoomFor(connection.siteAddress())) {
+    } else if (message instanceof LinkMessage.CallBack
+        && !links.hasRoomFor(connection.siteAddress())) {
       connection.send(new Answer.Failure(SiteFault.NONE));
     } else if (message instanceof LinkMessage.CallBack) {
       CompletableFuture<Boolean> isReached = new CompletableFuture<>();

@@ -82,7 +82,8 @@ final class SiteSeeds implements AutoCloseable {
             said = problem;
           }
         }
-      } while (!closed.await(PeerLink.retryNs(SystemNanoClock.INSTANCE.nanoTime() - aliveNs), TimeUnit.NANOSECONDS));
+      } while (!closed.await(
+          PeerLink.retryNs(SystemNanoClock.INSTANCE.nanoTime() - aliveNs), TimeUnit.NANOSECONDS));
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
@@ -102,7 +103,8 @@ final class SiteSeeds implements AutoCloseable {
       if (reply instanceof Answer.Failure) {
         throw new MisfitException(
             "site %s already knows %d sites, which is the limit of a federation: start another with its own --cluster-name"
-                .formatted(connection.siteName(), SiteLinks.MAX_SITES), null);
+                .formatted(connection.siteName(), SiteLinks.MAX_SITES),
+            null);
       }
       if (reply.equals(new LinkMessage.CalledBack(false))) {
         throw new MisfitException(

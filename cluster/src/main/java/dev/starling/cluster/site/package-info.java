@@ -8,9 +8,9 @@
  * <p>Every connection is mutual TLS, on loopback also with a token. A site sends on the connection
  * that it has opened to a peer, and answers a command on the command's connection.
  *
- * <p>A site reopens a connection when it fails, with back-off. A connection on which nothing has arrived for 10 s
- * is replaced. TCP would back off for as long as the outage has lasted, whereas a new connection
- * works at once.
+ * <p>A site reopens a connection when it fails, with back-off. A connection on which nothing has
+ * arrived for 10 s is replaced. TCP would back off for as long as the outage has lasted, whereas a
+ * new connection works at once.
  *
  * <p>Messages are dropped while a link has no connection, and the protocol tolerates the loss of
  * any message between sites. A command may repeat any question. Models travel as pushes or, with

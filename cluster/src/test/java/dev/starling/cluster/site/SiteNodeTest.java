@@ -130,6 +130,7 @@ class SiteNodeTest {
         new RunMessage.Ask("run", RunMessage.Item.FINAL_MODEL),
         new RunMessage.Ask("run", RunMessage.Item.TICKET),
         new RunMessage.Invitation("run"),
+        new RunMessage.Receipt("run", 1, 2),
         new RunMessage.FinalModel("run", new float[1], true, true),
         new LinkMessage.Presence(List.of()));
   }
@@ -191,10 +192,14 @@ class SiteNodeTest {
   void shouldRefuseToJoinAFederationThatIsFull(@TempDir Path ofSouth) throws IOException {
     try (SiteNode seed = start(north, "");
         SiteConnection ofSite =
-            SiteConnection.open(address(seed), new Party(south, "1.0", CLUSTER, "south", seed.address()))) {
+            SiteConnection.open(
+                address(seed), new Party(south, "1.0", CLUSTER, "south", seed.address()))) {
       // Malformed, so that nothing is dialled.
-      ofSite.send(new LinkMessage.Presence(
-          IntStream.range(1, SiteLinks.MAX_SITES).mapToObj(site -> LOOPBACK + ":x" + site).toList()));
+      ofSite.send(
+          new LinkMessage.Presence(
+              IntStream.range(1, SiteLinks.MAX_SITES)
+                  .mapToObj(site -> LOOPBACK + ":x" + site)
+                  .toList()));
       assertThat(ofSite.call(new Question.GetStatus())).isInstanceOf(Answer.Status.class);
 
       try (SiteNode site = start(ofSouth, south, "", List.of(address(seed)))) {
@@ -209,11 +214,13 @@ class SiteNodeTest {
   void shouldListAnAddressOnlyOnceOnALink() throws IOException {
     try (SiteNode site = start(north, "");
         ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      Party peer = new Party(south, "1.0", CLUSTER, "south", LOOPBACK + ":" + server.getLocalPort());
+      Party peer =
+          new Party(south, "1.0", CLUSTER, "south", LOOPBACK + ":" + server.getLocalPort());
       SiteConnection.open(address(site), peer).close();
 
       try (SiteConnection link = SiteConnection.accept(server.accept(), peer, any -> true)) {
-        assertThat(link.receive(() -> {})).isEqualTo(new LinkMessage.Presence(List.of(peer.address())));
+        assertThat(link.receive(() -> {}))
+            .isEqualTo(new LinkMessage.Presence(List.of(peer.address())));
         assertThat(link.receive(() -> {})).isEqualTo(new LinkMessage.Presence(List.of()));
       }
     }
