@@ -13,7 +13,8 @@ from ._launcher import find_installation
 from ._objects import KEYS, Objects, name_of
 from ._results import Experiment, Run, description, untimed
 
-EXPERIMENT_OPTIONS = ("out", "jobs", "seeds", "set", "debug", "verbose")
+EXPERIMENT_OPTIONS = ("out", "jobs", "seeds", "set", "debug", "verbose", "jvms", "cluster", "cluster_name",
+                      "send_data", "seal", "no_wait", "tls", "tls_key", "tls_certificate", "tls_authority")
 
 
 def train(data: Any = None, **options: Any) -> Run:
@@ -83,9 +84,10 @@ def experiment(source: str | os.PathLike[str] | None = None, *, data: Any = None
             whole experiment, and are saved as a file in the directory `out`, which is then required.
         data: as in `starling.train`, for the key `data.source` of the sweep. So are `test`, `validation`, `task`,
             `split`, `model` with its options, and `algorithm` among `options`.
-        options: the options `out`, `jobs` and `seeds`, and the keys of an experiment file, which override those of
-            `source`: `measure=["staleness"]`, `sweep={"run.learners": [8, 16]}`, `arms=[{"label": ...}, ...]`. Sweeps
-            and arms take Python objects too, as in `arms=[{"algorithm": MyRule}, {"algorithm": "gossip"}]`.
+        options: the command's options, such as `out`, `seeds`, and `jvms=4` or `cluster="10.0.0.1"` for real time,
+            and the keys of an experiment file, which override those of `source`: `measure=["staleness"]`,
+            `sweep={"run.learners": [8, 16]}`, `arms=[{"label": ...}, ...]`. Sweeps and arms take Python objects
+            too, as in `arms=[{"algorithm": MyRule}, {"algorithm": "gossip"}]`.
     """
     _require_command("experiment")
     if source is not None:

@@ -135,13 +135,14 @@ final class IdleKeys {
     }
     when(command.isSimulated(), "record.learner")
         .because("a simulated run is replayed in full from its configuration");
-    when(command == EXPERIMENT, keys("output."))
+    boolean isExperiment = command == EXPERIMENT || command == RunCommand.REAL_EXPERIMENT;
+    when(isExperiment, keys("output."))
         .because("an experiment writes no run directory; use its option --out");
-    when(command == EXPERIMENT, keys("bounds."))
+    when(isExperiment, keys("bounds."))
         .because("the baselines of an experiment are arms with trial.method");
     when(command == LOCAL, keys("cluster.name", "cluster.host", "cluster.port", "cluster.tls."))
         .because("the temporary cluster chooses its own name, addresses and token");
-    when(command == LOCAL, "record.learner")
+    when(command == LOCAL || isExperiment, "record.learner")
         .because("only starling train without a cluster records a learner");
     when(command == CLUSTER || command == SITES, "cluster.name").because("use --cluster-name");
     when(command == CLUSTER, "cluster.lanes")

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.math.NumberUtils;
 
 /**
  * Derives the values that the user has left open, each by the one {@link Rule} of its key. A rule
@@ -97,13 +98,20 @@ final class Resolver {
         .toList();
   }
 
-  /** Returns the user's settings with the derived values in place. */
+  /** Returns the user's settings with the derived values and the gossip rate's value in place. */
   Settings settings() {
     Settings settings = given;
     for (DerivedValue each : derived()) {
       settings = settings.with(each.key(), each.value());
     }
-    return settings;
+    String key = Keys.GOSSIP_RATE.name();
+    String rate = given.text(key);
+    if (NumberUtils.isCreatable(rate)) {
+      return settings;
+    }
+    int learners = get(Keys.LEARNERS);
+    return settings.with(
+        key, "" + given.checked(key, () -> RateFormula.value(rate, learners, Double.NaN)));
   }
 
   private static DerivedValue derived(Key<?> key, Choice<?> choice) {

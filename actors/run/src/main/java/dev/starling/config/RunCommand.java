@@ -13,7 +13,9 @@ public enum RunCommand {
   RESUME,
   SIMULATE,
   /** One run of {@code starling experiment}. */
-  EXPERIMENT;
+  EXPERIMENT,
+  /** Such a run in real time. */
+  REAL_EXPERIMENT;
 
   boolean isSimulated() {
     return this == SIMULATE || this == EXPERIMENT;

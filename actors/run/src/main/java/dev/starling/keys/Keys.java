@@ -594,8 +594,7 @@ public final class Keys {
   public static final Key<Double> GOSSIP_RATE =
       number("gossip.rate", "0", "[0, inf)")
           .help(
-              "Pushes per second of a learner, instead of a staleness target; 0 for no"
-                  + " gossip.",
+              "Pushes per second of a learner, instead of a staleness target; 0 for no gossip. May be a formula in the number of learners, such as '5 * ln n' or 'H(n-1)'.",
               "Applies to every gossip.capacity but law; the option --gossip-rate also"
                   + " selects fixed. Too low a rate (λ) leaves models stale; too high a rate"
                   + " saturates the links.");

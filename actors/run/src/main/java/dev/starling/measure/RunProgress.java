@@ -46,9 +46,11 @@ public record RunProgress(
     double accuracyMin,
     double accuracyMedian,
     double accuracyMax,
+    double accuracyMean,
     double lossMin,
     double lossMedian,
     double lossMax,
+    double lossMean,
     double trainingLoss,
     double consensusRms,
     boolean burnInOver,
@@ -75,9 +77,11 @@ public record RunProgress(
         .accuracyMin(Double.NaN)
         .accuracyMedian(Double.NaN)
         .accuracyMax(Double.NaN)
+        .accuracyMean(Double.NaN)
         .lossMin(Double.NaN)
         .lossMedian(Double.NaN)
         .lossMax(Double.NaN)
+        .lossMean(Double.NaN)
         .trainingLoss(Double.NaN)
         .consensusRms(Double.NaN)
         .stalenessLaw(Double.NaN)

@@ -290,10 +290,15 @@ public final class ReportAggregator {
       progress
           .accuracyMin(accuracy.min())
           .accuracyMedian(accuracy.median())
-          .accuracyMax(accuracy.max());
+          .accuracyMax(accuracy.max())
+          .accuracyMean(Spread.mean(scored, LearnerScore::accuracy));
     }
     if (loss != null) {
-      progress.lossMin(loss.min()).lossMedian(loss.median()).lossMax(loss.max());
+      progress
+          .lossMin(loss.min())
+          .lossMedian(loss.median())
+          .lossMax(loss.max())
+          .lossMean(Spread.mean(scored, LearnerScore::loss));
     }
     progress.consensusRms(
         scores.values().stream()

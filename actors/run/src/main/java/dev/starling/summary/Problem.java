@@ -3,7 +3,7 @@ package dev.starling.summary;
 import java.util.Objects;
 
 /**
- * A diagnosis, for users, of why some or all models of a run are unusable.
+ * A diagnosis, for users, of why some or all models of a run are unusable, or its measurements are.
  *
  * @param what the symptom, with its figures
  * @param cause the likely cause

@@ -39,4 +39,14 @@ public record Spread(double min, double median, double max) {
   public static Spread of(List<LearnerScore> scores, ToDoubleFunction<LearnerScore> figure) {
     return of(scores.stream().filter(score -> !score.quarantined()).mapToDouble(figure).toArray());
   }
+
+  /** Returns the mean of the values of that spread; NaN without any. */
+  public static double mean(List<LearnerScore> scores, ToDoubleFunction<LearnerScore> figure) {
+    return scores.stream()
+        .filter(score -> !score.quarantined())
+        .mapToDouble(figure)
+        .filter(Double::isFinite)
+        .average()
+        .orElse(Double.NaN);
+  }
 }

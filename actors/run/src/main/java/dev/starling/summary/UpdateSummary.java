@@ -61,7 +61,7 @@ public record UpdateSummary(
   /**
    * Returns the mean rate of the paced clocks; null if they are not paced or their rates change.
    */
-  private static Double configuredUpdateRate(RunDescription run) {
+  static Double configuredUpdateRate(RunDescription run) {
     if (!run.clock().isPaced() || run.churn().changesSpeeds()) {
       return null;
     }

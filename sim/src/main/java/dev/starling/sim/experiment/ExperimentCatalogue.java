@@ -16,6 +16,7 @@ public final class ExperimentCatalogue {
   static final List<String> NAMES =
       List.of(
           "staleness-law",
+          "law-on-jvms",
           "table-a",
           "table-b",
           "capacity-scaling",
@@ -47,9 +48,10 @@ public final class ExperimentCatalogue {
           "algorithms",
           "algorithms-64");
 
-  /** Experiments that make many long runs. */
+  /** Experiments that make many long runs, or need real nodes. */
   private static final List<String> LONG =
-      List.of("ring-benchmark", "scaling", "shortlist", "algorithms", "algorithms-64");
+      List.of(
+          "law-on-jvms", "ring-benchmark", "scaling", "shortlist", "algorithms", "algorithms-64");
 
   /**
    * Experiments whose columns have changed since a release, which defined them as in {@code

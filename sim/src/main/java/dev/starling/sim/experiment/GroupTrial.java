@@ -1,5 +1,6 @@
 package dev.starling.sim.experiment;
 
+import dev.starling.config.RateFormula;
 import dev.starling.config.RunConfig;
 import dev.starling.group.MemberSettings;
 import dev.starling.group.Roster;

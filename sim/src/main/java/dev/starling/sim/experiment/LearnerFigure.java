@@ -1,12 +1,13 @@
 package dev.starling.sim.experiment;
 
 import dev.starling.sim.staleness.StalenessTheory.Kind;
+import java.util.List;
 import java.util.Locale;
 
 /**
- * Metrics of a simulated training run. Those for which {@link #needsQuadratic} holds assume scalar
- * models y with quadratic objectives ½(y − s)² and one optimum s per learner: a linear model on
- * {@code synthetic:two-means}, whose pooled optimum is 0.
+ * Metrics of a training run. Those for which {@link #needsQuadratic} holds assume scalar models y
+ * with quadratic objectives ½(y − s)² and one optimum s per learner: a linear model on {@code
+ * synthetic:two-means}, whose pooled optimum is 0.
  */
 public enum LearnerFigure implements SweptFigure {
   STALENESS("mean staleness E[S] (updates)"),
@@ -27,9 +28,9 @@ public enum LearnerFigure implements SweptFigure {
   DISAGREEMENT("final consensus distance (rms)"),
   MEGABYTES("total traffic (MB)"),
   WORST_ACCURACY("final test accuracy, worst learner (%)"),
-  SECONDS("virtual time (s)"),
+  SECONDS("run time (s)"),
   STRAGGLER_SECONDS("virtual time with learner 0 ten times slower (s)"),
-  TARGET_SECONDS("virtual time until the worst learner reaches the target (s)"),
+  TARGET_SECONDS("run time until the worst learner reaches the target (s)"),
   TARGET_MEGABYTES("traffic until the worst learner reaches the target (MB)"),
   STEP_SIZE("initial learning rate"),
   UPDATES("mean updates per learner"),
@@ -145,6 +146,13 @@ public enum LearnerFigure implements SweptFigure {
   /** Returns whether the metric also exists for methods other than gossip. */
   boolean isOfEveryMethod() {
     return this == MEAN_LOSS || this == WORST_LOSS || this == MEGABYTES || isAccuracy();
+  }
+
+  /** Returns whether the metric looks into all learners at one instant, or needs further runs. */
+  public boolean needsSimulator() {
+    return needsQuadratic()
+        || needsMachines()
+        || List.of(SILENCE, DECAY, STRAGGLER_SECONDS, SPEED_UP).contains(this);
   }
 
   /** Returns whether the figure is defined only for a simulation with machines. */

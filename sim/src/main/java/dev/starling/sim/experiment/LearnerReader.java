@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigValueType;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.config.AlgorithmKeys;
+import dev.starling.config.RateFormula;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import java.util.ArrayList;
@@ -44,7 +45,11 @@ final class LearnerReader {
   }
 
   LearnerTrial trial(
-      TrialHost host, List<LearnerFigure> wanted, List<SweptFigure> figures, long seed) {
+      TrialHost host,
+      List<LearnerFigure> wanted,
+      List<SweptFigure> figures,
+      List<SweepEngine.SweepCheck> checks,
+      long seed) {
     Map<String, String> texts = new LinkedHashMap<>();
     settings.forEach((key, value) -> texts.put(key, text(key, value)));
     List<String> overrides = new ArrayList<>();
@@ -54,7 +59,11 @@ final class LearnerReader {
             overrides.add(key + "=" + text);
           }
         });
-    if (!texts.containsKey(Keys.EVALUATION.name())) {
+    boolean isReal =
+        settings.containsKey(LearnerSweep.TIME)
+            && point.read(LearnerSweep.TIME, LearnerReader::isReal);
+    // Real nodes report when they evaluate, so they keep the default of a run.
+    if (!isReal && !texts.containsKey(Keys.EVALUATION.name())) {
       overrides.add(Keys.EVALUATION.name() + "=" + evaluation(texts.keySet()));
     }
     // Outside the try, because their errors already have a location.
@@ -76,12 +85,21 @@ final class LearnerReader {
               factor,
               condition,
               accuracy);
-      LearnerTrial trial = new LearnerTrial(host, plan, texts, figures);
+      LearnerTrial trial =
+          new LearnerTrial(isReal ? host : host.simulator(), plan, texts, figures, checks);
       trial.check(seed);
       return trial;
     } catch (IllegalArgumentException e) {
       throw point.placed(e);
     }
+  }
+
+  private static boolean isReal(String time) {
+    List<String> times = List.of("virtual", "real");
+    if (!times.contains(time)) {
+      throw new IllegalArgumentException(ExperimentText.oneOf(times));
+    }
+    return time.equals("real");
   }
 
   /** Returns the interval between evaluations for an experiment that states none. */

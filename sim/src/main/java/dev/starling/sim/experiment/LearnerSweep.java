@@ -6,6 +6,7 @@ import dev.starling.algorithm.custom.Metric;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.config.AlgorithmKeys;
+import dev.starling.config.RateFormula;
 import dev.starling.config.RunConfigException;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
@@ -22,8 +23,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Sweep engine that trains real learners in virtual time and can vary any run configuration key;
- * the {@code trial} keys control the measurement. A number may be a {@link RateFormula}. A
+ * Sweep engine that trains real learners in virtual or real time and can vary any run configuration
+ * key; the {@code trial} keys control the measurement. A number may be a {@link RateFormula}. A
  * list-valued key is swept with a list of lists. Immutable.
  */
 final class LearnerSweep implements SweepEngine {
@@ -36,9 +37,11 @@ final class LearnerSweep implements SweepEngine {
   static final String CONDITION = "trial.condition";
 
   static final String TARGET_ACCURACY = "trial.target-accuracy";
+  static final String TIME = "trial.time";
   private static final String LEARNERS = "run.learners";
   private static final List<RunKey> OWN =
       List.of(
+          new RunKey(TIME, "virtual or real time"),
           new RunKey(METHOD, "gossip, isolated, centralised or synchronous"),
           new RunKey(BURN_IN, "seconds excluded from time averages"),
           new RunKey(REPEATS, "runs averaged per seed"),
@@ -85,7 +88,11 @@ final class LearnerSweep implements SweepEngine {
   @Override
   public List<SweepKey> keys(Set<String> mentioned) {
     return known(mentioned).stream()
-        .filter(key -> mentioned.contains(key) || key.equals(LEARNERS))
+        .filter(
+            key ->
+                mentioned.contains(key)
+                    || key.equals(LEARNERS)
+                    || (key.equals(TIME) && host.realNodes().isPresent()))
         .map(LearnerSweep::named)
         .toList();
   }
@@ -133,7 +140,8 @@ final class LearnerSweep implements SweepEngine {
   }
 
   private boolean isTaken(String column) {
-    return List.of("arm", "seed", "theory_kind", Releases.COLUMN).contains(column)
+    return List.of("arm", "seed", "theory_kind", SHORTFALL.column(), Releases.COLUMN)
+            .contains(column)
         || column.endsWith("_theory")
         || column.startsWith("algorithm_")
         || Arrays.stream(LearnerFigure.values()).anyMatch(figure -> figure.column().equals(column))
@@ -144,7 +152,18 @@ final class LearnerSweep implements SweepEngine {
   public Trial trial(PointSettings settings, long seed, Set<SweptFigure> wanted) {
     List<LearnerFigure> measured =
         Arrays.stream(LearnerFigure.values()).filter(wanted::contains).toList();
-    return new LearnerReader(settings).trial(host, measured, figures(), seed);
+    Trial trial = new LearnerReader(settings).trial(host, measured, figures(), checks(), seed);
+    for (CustomFigure figure : customFigures) {
+      if (trial.isRealTime() && wanted.contains(figure)) {
+        throw settings.placed(figure.refusalInRealTime());
+      }
+    }
+    return trial;
+  }
+
+  @Override
+  public List<SweepCheck> checks() {
+    return host.realNodes().isPresent() ? List.of(SHORTFALL) : List.of();
   }
 
   @Override
@@ -170,7 +189,7 @@ final class LearnerSweep implements SweepEngine {
 
     @Override
     public String fallback() {
-      return Keys.named(key).example();
+      return key.equals(TIME) ? "real" : Keys.named(key).example();
     }
 
     /** Returns the first clause of the key's description. */

@@ -19,18 +19,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A simulated training run, with gossip or with one of its baselines. Immutable and thread-safe.
+ * A training run, with gossip or with one of its baselines. Immutable and thread-safe.
  *
  * @param settings the values by key, as the tables show them
  * @param figures all metrics of the engine, in the order of its columns
+ * @param checks those of the engine
  */
 record LearnerTrial(
-    TrialHost host, TrialPlan plan, Map<String, String> settings, List<SweptFigure> figures)
+    TrialHost host,
+    TrialPlan plan,
+    Map<String, String> settings,
+    List<SweptFigure> figures,
+    List<SweepEngine.SweepCheck> checks)
     implements Trial {
   private static final TrialMeasurement NOTHING = new TrialMeasurement(Map.of(), TrialCurve.NONE);
 
   /** Approximate cost of a mini-batch, in pushes. */
   private static final double BATCH_WORK = 3;
+
+  /** Approximate number of pushes that are simulated in a second of real time. */
+  private static final double SECOND_WORK = 1e6;
 
   LearnerTrial {
     settings = Map.copyOf(settings);
@@ -70,6 +78,9 @@ record LearnerTrial(
               + " and "
               + run.gossip().capacity());
     }
+    if (isRealTime()) {
+      host.check(plan);
+    }
     for (LearnerFigure figure : plan.figures()) {
       if (!figure.isOfEveryMethod()) {
         throw new IllegalArgumentException(
@@ -94,6 +105,13 @@ record LearnerTrial(
           case ISOLATED, CENTRALISED -> TrialMeasurement.mean(plan, seed, this::baseline);
         };
     return result(measured, seed);
+  }
+
+  /** The baselines that only train have no clocks. */
+  @Override
+  public boolean isRealTime() {
+    return "real".equals(settings.get(LearnerSweep.TIME))
+        && (plan.method() == TrialMethod.GOSSIP || plan.method() == TrialMethod.SYNCHRONOUS);
   }
 
   @Override
@@ -129,12 +147,14 @@ record LearnerTrial(
     if (plan.condition() != null) {
       inputs.add(new TrialInput(condition(), String.join("; ", plan.condition()), List.of()));
     }
+    host.realNodes()
+        .ifPresent(nodes -> inputs.add(new TrialInput("--jvms or --cluster", nodes, List.of())));
     return inputs;
   }
 
   @Override
   public List<IdleKey> warnings() {
-    List<IdleKey> lines = new ArrayList<>(plan.idleKeys());
+    List<IdleKey> lines = new ArrayList<>(host.idleKeys(plan));
     lines.replaceAll(
         idle ->
             isSetByCondition(idle.key())
@@ -175,15 +195,19 @@ record LearnerTrial(
 
   @Override
   public List<String> notes() {
+    List<String> notes = new ArrayList<>();
+    host.realNodes()
+        .ifPresent(nodes -> notes.add("The runs in real time were made on " + nodes + "."));
     if (plan.targetAccuracy() > 0 || !plan.needsTarget()) {
-      return List.of();
+      return notes;
     }
     TrialPlan.Target target = plan.target(plan.config(0).describe("trial"));
-    return List.of(
+    notes.add(
         "The target is a %s accuracy of %s %%."
             .formatted(
                 target.endsRun() ? "validation" : "test",
                 BigDecimal.valueOf(target.accuracy()).movePointRight(2).toPlainString()));
+    return notes;
   }
 
   @Override
@@ -192,6 +216,9 @@ record LearnerTrial(
     double updateRate = run.clock().updateRate();
     double seconds =
         run.limits().seconds() > 0 ? run.limits().seconds() : run.limits().updates() / updateRate;
+    if (isRealTime()) {
+      return plan.repeats() * seconds * SECOND_WORK;
+    }
     double batches = updateRate * run.steps().perUpdate();
     double pushes = run.gossip().isFixedRate() ? run.gossip().rate() : 5 * updateRate;
     return plan.repeats() * run.learners() * seconds * (pushes + BATCH_WORK * batches);
@@ -244,12 +271,16 @@ record LearnerTrial(
     return scores;
   }
 
-  private TrialResult result(TrialMeasurement measured, long seed) {
+  private TrialResult result(TrialMeasurement run, long seed) {
+    boolean hasMissedRates = run.figures().getOrDefault(SweepEngine.SHORTFALL.column(), 0.0) > 0;
+    TrialMeasurement measured = hasMissedRates ? NOTHING : run;
     Map<SweptFigure, Double> theory =
         plan.method() == TrialMethod.GOSSIP ? host.theory(plan, seed) : Map.of();
     return new TrialResult(
         StalenessTheory.Kind.EXACT,
-        List.of(),
+        checks.stream()
+            .map(check -> run.figures().getOrDefault(check.column(), Double.NaN))
+            .toList(),
         figures.stream().map(measured::get).toList(),
         figures.stream().map(figure -> theory.getOrDefault(figure, Double.NaN)).toList(),
         measured.curve());

@@ -1,5 +1,6 @@
 package dev.starling.sim.experiment;
 
+import dev.starling.config.RateFormula;
 import dev.starling.run.NamedTopology;
 import dev.starling.sim.staleness.MeasuringWindow;
 import dev.starling.sim.staleness.RateProfile;

@@ -2,6 +2,7 @@ package dev.starling.sim.experiment;
 
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
+import dev.starling.config.RunConfigException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -9,6 +10,12 @@ import java.util.function.Function;
 
 /** Backend that runs the points of an experiment and defines its keys, diagnostics and metrics. */
 public interface SweepEngine {
+
+  /** The check of runs in real time. */
+  SweepCheck SHORTFALL =
+      new SweepCheck(
+          "rate_shortfall",
+          "fraction by which a run in real time missed its update or gossip rate; above 0, the run has no metrics");
 
   /**
    * Returns all keys that an experiment may set, from the slowest-varying to the fastest, with

@@ -52,6 +52,11 @@ public interface SweptFigure {
     return true;
   }
 
+  /** Returns the error for a metric that only the simulator can observe. */
+  default IllegalArgumentException refusalInRealTime() {
+    return new IllegalArgumentException("measure: " + key() + " is measured only in virtual time");
+  }
+
   /** Returns the CSV column name. */
   default String column() {
     return key().replace('-', '_');

@@ -29,6 +29,11 @@ public interface Trial {
     return true;
   }
 
+  /** Returns whether the run needs real nodes, and the processors to itself. */
+  default boolean isRealTime() {
+    return false;
+  }
+
   /** Returns the learning rate; empty if nothing is trained, or if the rate is tuned. */
   default Optional<LearningRate> learningRate() {
     return Optional.empty();

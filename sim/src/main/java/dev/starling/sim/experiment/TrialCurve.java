@@ -28,7 +28,7 @@ public record TrialCurve(List<Sample> samples) {
 
   /** A measure of a run's progress, which never decreases. */
   public enum Axis {
-    SECONDS("virtual time (s)"),
+    SECONDS("run time (s)"),
     STEPS("mean SGD steps per learner"),
     MEGABYTES("total traffic (MB)");
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Specification of a simulated training run in an experiment. Immutable.
+ * Specification of a training run in an experiment. Immutable.
  *
  * @param overrides run configuration overrides, excluding the seed
  * @param method the training method
@@ -111,6 +111,11 @@ public record TrialPlan(
     return figures.stream().anyMatch(LearnerFigure::needsTarget);
   }
 
+  /** Returns whether the plan measures the quality of models, which has a learning curve. */
+  public boolean scoresModels() {
+    return needsTarget() || TrialCurve.METRICS.stream().anyMatch(figures::contains);
+  }
+
   /** Returns a copy without the overrides of its condition. */
   public TrialPlan quiet() {
     return TrialPlanBuilder.builder(this).condition(condition == null ? null : List.of()).build();
@@ -170,8 +175,8 @@ public record TrialPlan(
   }
 
   /** Returns the stated settings that have no effect. */
-  List<IdleKey> idleKeys() {
-    return ExperimentConfig.load(keys(0)).idleKeys(RunCommand.EXPERIMENT);
+  public List<IdleKey> idleKeys(RunCommand command) {
+    return ExperimentConfig.load(keys(0)).idleKeys(command);
   }
 
   private List<String> keys(long seed) {

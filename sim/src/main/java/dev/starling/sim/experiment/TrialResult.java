@@ -31,6 +31,12 @@ public record TrialResult(
     this(kind, checks, measured, theory, TrialCurve.NONE);
   }
 
+  /** Returns whether this was a run in real time that did not sustain its rates. */
+  public boolean hasMissedRates(SweepEngine engine) {
+    int column = engine.checks().indexOf(SweepEngine.SHORTFALL);
+    return column >= 0 && checks.get(column) > 0;
+  }
+
   public TrialResult withCurve(TrialCurve other) {
     return new TrialResult(kind, checks, measured, theory, other);
   }

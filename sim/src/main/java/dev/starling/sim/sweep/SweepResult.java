@@ -17,6 +17,7 @@ import java.util.List;
  * @param figure the metric
  * @param measured estimate over the seeds; its mean is NaN for a theory-only point
  * @param runsWithValue how many of the runs have a value; the mean is NaN unless all have one
+ * @param hasMissedRates whether a run in real time did not sustain its rates, and so has no value
  * @param theory prediction averaged over the seeds, since a seed may draw the rates; NaN if none
  * @param kind whether the prediction is exact, an estimate or a bound
  */
@@ -25,12 +26,14 @@ public record SweepResult(
     SweptFigure figure,
     Estimate measured,
     int runsWithValue,
+    boolean hasMissedRates,
     double theory,
     StalenessTheory.Kind kind) {
 
   /** The outcome of the comparison with theory. */
   public enum Verdict {
     CLOSED_FORM,
+    MISSED_RATES,
     NO_THEORY,
     ESTIMATE,
     MET,
@@ -51,9 +54,10 @@ public record SweepResult(
       List<TrialResult> runs = sweep.runs().get(point);
       List<TrialResult> predictions =
           runs.isEmpty() ? List.of(point.trial().theory(point.firstSeed())) : runs;
+      boolean hasMissed = runs.stream().anyMatch(run -> run.hasMissedRates(experiment.engine()));
       for (SweptFigure figure : experiment.figures()) {
         int column = experiment.engine().figures().indexOf(figure);
-        results.add(of(point, figure, column, runs, predictions));
+        results.add(of(point, figure, column, runs, hasMissed, predictions));
       }
     }
     return results;
@@ -64,6 +68,7 @@ public record SweepResult(
       SweptFigure figure,
       int column,
       List<TrialResult> runs,
+      boolean hasMissedRates,
       List<TrialResult> predictions) {
     double stored =
         Estimate.of(predictions.stream().mapToDouble(row -> row.theory().get(column)).toArray())
@@ -78,6 +83,7 @@ public record SweepResult(
         figure,
         runs.isEmpty() ? new Estimate(Double.NaN, Double.NaN, 0) : Estimate.of(values),
         (int) Arrays.stream(values).filter(value -> !Double.isNaN(value)).count(),
+        hasMissedRates,
         theory,
         Double.isNaN(theory) ? StalenessTheory.Kind.NONE : figure.kind(predictions.get(0).kind()));
   }
@@ -134,6 +140,9 @@ public record SweepResult(
   public Verdict verdict() {
     if (measured.runs() == 0) {
       return Verdict.CLOSED_FORM;
+    }
+    if (hasMissedRates) {
+      return Verdict.MISSED_RATES;
     }
     if (!hasPrediction()) {
       return Verdict.NO_THEORY;

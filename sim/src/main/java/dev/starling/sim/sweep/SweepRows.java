@@ -117,9 +117,10 @@ public final class SweepRows {
     return !rows.isEmpty() || Files.exists(directory().resolve(TrialHost.TUNING_FILE));
   }
 
-  /** Returns whether a run has finished. */
+  /** Returns whether a run has finished; one that missed its rates is due again. */
   boolean has(SweepPoint point, long seed) {
-    return rows.containsKey(SweepRow.identity(experiment, point, seed));
+    SweepRow row = rows.get(SweepRow.identity(experiment, point, seed));
+    return row != null && !row.result().hasMissedRates(experiment.engine());
   }
 
   void append(SweepPoint point, long seed, TrialResult result) {

@@ -39,7 +39,7 @@ public final class SweepSummary {
           new ResultColumn<>(
               "verdict",
               "MET: within 3 % or four standard errors; TOO COARSE: fewer than 20 seeds, or a"
-                  + " standard error above 1 % (10 % of a theory below 0.001); ESTIMATE: the prediction is approximate and is not tested; NO THEORY: measured only, as there is no prediction; CLOSED FORM: predicted only",
+                  + " standard error above 1 % (10 % of a theory below 0.001); ESTIMATE: the prediction is approximate and is not tested; NO THEORY: measured only, as there is no prediction; CLOSED FORM: predicted only; MISSED RATES: a run in real time did not sustain its rates",
               row -> row.verdict().label()),
           ofNumber(
               "learning_rate",

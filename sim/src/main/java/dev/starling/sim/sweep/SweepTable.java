@@ -38,7 +38,11 @@ public final class SweepTable {
     if (results.stream().anyMatch(SweepResult::isClipped)) {
       notes.add("Some intervals are clipped to the metric's range; more --seeds narrow them.");
     }
-    if (results.stream().anyMatch(SweepResult::lacksValue)) {
+    if (results.stream().anyMatch(SweepResult::hasMissedRates)) {
+      notes.add(
+          "MISSED RATES: the machines did not sustain the update or gossip rate of a run, so the point has no result. The same command repeats such runs; with lower rates, choose another directory.");
+    }
+    if (results.stream().anyMatch(result -> result.lacksValue() && !result.hasMissedRates())) {
       notes.add(
           ABSENT
               + ": a mean needs a value from every seed, and the column runs says how many have one."
@@ -91,7 +95,9 @@ public final class SweepTable {
    */
   public boolean isUnconfirmed(int row) {
     SweepResult.Verdict verdict = results.get(row).verdict();
-    return verdict == SweepResult.Verdict.NOT_MET || verdict == SweepResult.Verdict.TOO_COARSE;
+    return results.get(row).hasMissedRates()
+        || verdict == SweepResult.Verdict.NOT_MET
+        || verdict == SweepResult.Verdict.TOO_COARSE;
   }
 
   /** Returns the sentences to print below the table; empty if the table needs no explanation. */
@@ -153,7 +159,10 @@ public final class SweepTable {
     String unit = result.figure().unit();
     row.add(result.figure().key());
     row.add(result.runsText());
-    row.add(figure(result.measured().mean(), unit));
+    row.add(
+        result.hasMissedRates() && !hasPredictions
+            ? result.verdict().label()
+            : figure(result.measured().mean(), unit));
     row.add(
         Double.isNaN(result.low())
             ? ABSENT
@@ -173,7 +182,7 @@ public final class SweepTable {
   }
 
   private static boolean isMeasuredOnly(SweepResult result) {
-    return result.measured().runs() > 0 && !result.hasPrediction();
+    return result.verdict() == SweepResult.Verdict.NO_THEORY;
   }
 
   /** Formats a setting: integers without decimals, other numbers with four. */

@@ -22,25 +22,25 @@ import java.util.stream.IntStream;
 final class EqualWork {
   private EqualWork() {}
 
-  /** Returns the run configuration of {@code plan}, with the stopping rule for its algorithm. */
-  static RunConfig config(TrialPlan plan, long seed) {
+  /** Returns {@code plan} with the stopping rule for its algorithm. */
+  static TrialPlan of(TrialPlan plan, long seed) {
     RunConfig config = plan.config(seed);
     RunDescription run = config.describe("trial");
     if (plan.condition() == null || !run.clock().isPaced() || run.limits().updates() == 0) {
-      return config;
+      return plan;
     }
     ChurnOptions churn = VirtualOptionsReader.read(config.virtual(), run).churn();
     if (!run.gossip().isInRounds()) {
-      return ofDuration(seconds(run, churn), plan).config(seed);
+      return ofDuration(seconds(run, churn), plan);
     }
     if (!churn.hasAbsences()) {
-      return config;
+      return plan;
     }
     // No formula gives the time that rounds wait for absent learners, so a pilot run with tiny
     // batches measures it.
     double guess = seconds(run, churn);
     double made = meanUpdates(ofDuration(guess, plan).under("steps.batch=1").config(seed));
-    return ofDuration(guess * run.limits().updates() / Math.max(1, made), plan).config(seed);
+    return ofDuration(guess * run.limits().updates() / Math.max(1, made), plan);
   }
 
   private static TrialPlan ofDuration(double seconds, TrialPlan plan) {

@@ -9,12 +9,8 @@ import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerScore;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.metrics.SettlingAnalysis;
-import dev.starling.model.Evaluation;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
-import dev.starling.run.RunLaw;
-import dev.starling.sim.LearnerResult;
 import dev.starling.sim.VirtualCluster;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRunListener;
@@ -22,14 +18,12 @@ import dev.starling.sim.experiment.LearnerFigure;
 import dev.starling.sim.experiment.TrialCurve;
 import dev.starling.sim.experiment.TrialMeasurement;
 import dev.starling.sim.experiment.TrialPlan;
-import dev.starling.summary.Settling;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /** Samples a run on its measurement grid and computes its metrics at the end. Not thread-safe. */
 final class TrialObserver implements VirtualRunListener, AutoCloseable {
@@ -66,11 +60,8 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     boolean isQuadratic = plan.figures().stream().anyMatch(LearnerFigure::needsQuadratic);
     quadratic = isQuadratic ? new QuadraticProbe(Optima.of(assembly)) : null;
     target = plan.needsTarget() ? new TargetProbe(assembly, plan) : null;
-    boolean scoresModels =
-        plan.figures().stream()
-            .anyMatch(figure -> figure.needsTarget() || TrialCurve.METRICS.contains(figure));
     boolean evaluatesOften = run.measuring().evaluationSeconds() < Keys.EVALUATION.range().max();
-    curve = scoresModels && evaluatesOften ? new CurveProbe(run.steps().perUpdate()) : null;
+    curve = plan.scoresModels() && evaluatesOften ? new CurveProbe(run.steps().perUpdate()) : null;
     followsDecay = plan.figures().contains(LearnerFigure.DECAY);
     followsSettling = plan.figures().stream().anyMatch(LearnerFigure::needsChange);
   }
@@ -153,78 +144,30 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
 
   private double figure(LearnerFigure figure, VirtualOutcome outcome) {
     return switch (figure) {
-      case STALENESS -> outcome.measured().staleness().mean();
-      case LOCAL_STALENESS -> outcome.measured().window().stalenessLocal();
-      case GOSSIP_RATIO -> gossipRatio(outcome);
-      case SETTLING -> settlingSeconds(outcome);
-      case OVERSHOOT -> firstChange().overshoot();
       case SILENCE -> silence.meanSeconds();
       case PULL, POWER, MEAN_POWER, MEAN_MODEL, RMS_DISTANCE, WORST_DISTANCE ->
           quadratic.get(figure);
       case DECAY -> decay.rate();
-      case MEAN_LOSS -> losses(outcome).average().orElse(Double.NaN);
-      case WORST_LOSS -> worstLoss(outcome);
-      case DISAGREEMENT -> outcome.measured().consensusRms();
-      case MEGABYTES -> outcome.network().bytes() / 1e6;
-      case WORST_ACCURACY ->
-          100
-              * outcome.learners().stream()
-                  .mapToDouble(learner -> learner.test().accuracy())
-                  .min()
-                  .orElse(Double.NaN);
-      case MEAN_ACCURACY ->
-          100 * testScores(outcome).mapToDouble(Evaluation::accuracy).average().orElse(Double.NaN);
-      case SECONDS -> outcome.seconds();
-      case STRAGGLER_SECONDS, SPEED_UP -> Double.NaN;
       case TARGET_SECONDS -> target.seconds();
       case TARGET_MEGABYTES -> target.megabytes();
-      case STEP_SIZE -> run.steps().stepSize();
-      case UPDATES -> (double) outcome.counters().get(LearnerCounter.UPDATES) / run.learners();
-      case STEP_STALENESS ->
-          outcome.measured().staleness().meanVersions() * run.steps().perUpdate();
-      case STEPS_PER_UPDATE -> outcome.measured().totals().updateLength() * run.steps().perUpdate();
       case TWO_LEVEL_RATIO -> twoLevelRatio(outcome);
       case LINK_MEGABYTES ->
           outcome.measured().totals().get(LaneCounter.LINK_BYTES) / 1e6 / placement.machines();
+      default -> shared(outcome).get(figure);
     };
   }
 
-  /**
-   * Returns the settling time or, if the run did not settle, the observed time as a lower bound.
-   */
-  private double settlingSeconds(VirtualOutcome outcome) {
-    Settling.Change change = firstChange();
-    return change.settlingSeconds() == null
-        ? outcome.seconds() - change.atSeconds()
-        : change.settlingSeconds();
-  }
-
-  private Settling.Change firstChange() {
-    return SettlingAnalysis.analyse(rows, run).changes().get(0);
-  }
-
-  /**
-   * Returns the rate of pushes sent, delivered or not, divided by the analytically required rate.
-   */
-  private double gossipRatio(VirtualOutcome outcome) {
-    double sent = outcome.network().sent() / (outcome.seconds() * run.learners());
-    double law = RunLaw.of(run).requiredGossipRate(run.clock().updateRate());
-    return sent / law;
-  }
-
-  static double worstLoss(VirtualOutcome outcome) {
-    return losses(outcome).max().orElse(Double.NaN);
-  }
-
-  private static DoubleStream losses(VirtualOutcome outcome) {
-    return testScores(outcome).mapToDouble(Evaluation::loss);
-  }
-
-  /** Returns the test scores, including diverged learners but not those awaiting a model. */
-  private static Stream<Evaluation> testScores(VirtualOutcome outcome) {
-    return outcome.learners().stream()
-        .filter(learner -> learner.state() != LearnerState.AWAITING_MODEL)
-        .map(LearnerResult::test);
+  RunFigures shared(VirtualOutcome outcome) {
+    List<LearnerScore> test = outcome.measured().test();
+    return new RunFigures(
+        outcome.measured(),
+        rows,
+        IntStream.range(0, test.size())
+            .filter(i -> outcome.learners().get(i).state() != LearnerState.AWAITING_MODEL)
+            .mapToObj(test::get)
+            .toList(),
+        outcome.network().sent(),
+        outcome.network().bytes());
   }
 
   /** Returns NaN without the machines' controllers, where gossip has only one level. */

@@ -135,13 +135,21 @@ public final class VirtualTrials implements TrialHost {
     }
   }
 
+  /** Returns the plan with the learning rate that is best in virtual time. */
+  TrialPlan tuned(TrialPlan plan, long seed) {
+    if (plan.keepsStepSize()) {
+      return plan.with(choice.of(plan.quiet()));
+    }
+    return plan.stepSizes().isEmpty() ? plan : runAtBestRate(plan, seed, new DecayProbe()).plan();
+  }
+
   /**
    * Runs {@code plan} with the learning rate that is best on the tuning seeds, if it keeps one.
    * Otherwise runs it with each rate, and returns the run with the lowest validation loss.
    */
   private Measured runAtBestRate(TrialPlan plan, long seed, DecayProbe decay) {
     if (plan.keepsStepSize()) {
-      return runOnce(plan.with(choice.of(plan.quiet())), seed, decay);
+      return runOnce(tuned(plan, seed), seed, decay);
     }
     return plan.stepSizes().stream()
         .map(rate -> runOnce(plan.with("steps.size=" + rate), seed, decay))
@@ -158,19 +166,20 @@ public final class VirtualTrials implements TrialHost {
 
   /** Runs {@code plan} without its metrics, whose probes can take longer than the training. */
   private static double validationLoss(TrialPlan plan, long seed) {
-    return measure(config(plan, seed), plan.withoutMetrics(), new DecayProbe()).validationLoss();
+    return measure(comparable(plan, seed).config(seed), plan.withoutMetrics(), new DecayProbe())
+        .validationLoss();
   }
 
   private static Measured runOnce(TrialPlan plan, long seed, DecayProbe decay) {
-    return measure(config(plan, seed), plan, decay);
+    return measure(comparable(plan, seed).config(seed), plan, decay);
   }
 
-  private static RunConfig config(TrialPlan plan, long seed) {
+  /** Returns the plan with the keys that make algorithms comparable. */
+  static TrialPlan comparable(TrialPlan plan, long seed) {
     // At most instants some synchronous learner has stepped and not yet mixed, and would be the
     // worst.
 
-    return EqualWork.config(
-        plan.needsTarget() ? plan.with("measuring.after-mixing=true") : plan, seed);
+    return EqualWork.of(plan.needsTarget() ? plan.with("measuring.after-mixing=true") : plan, seed);
   }
 
   private static Measured measure(RunConfig config, TrialPlan plan, DecayProbe decay) {
@@ -185,7 +194,10 @@ public final class VirtualTrials implements TrialHost {
               .max()
               .orElse(Double.POSITIVE_INFINITY);
       return new Measured(
-          plan, observer.measurement(outcome), worst, TrialObserver.worstLoss(outcome));
+          plan,
+          observer.measurement(outcome),
+          worst,
+          observer.shared(outcome).get(LearnerFigure.WORST_LOSS));
     }
   }
 

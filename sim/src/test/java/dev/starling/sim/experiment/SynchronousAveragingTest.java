@@ -47,6 +47,7 @@ class SynchronousAveragingTest {
     Set<LearnerFigure> figures = Set.of(LearnerFigure.WORST_LOSS, LearnerFigure.MEAN_LOSS);
     TrialPlan plan =
         new TrialPlan(run, TrialMethod.SYNCHRONOUS, 0, 1, figures, List.of(), 0, null, 0);
-    return new LearnerTrial(new VirtualTrials(), plan, Map.of(), List.of(LearnerFigure.values()));
+    return new LearnerTrial(
+        new VirtualTrials(), plan, Map.of(), List.of(LearnerFigure.values()), List.of());
   }
 }

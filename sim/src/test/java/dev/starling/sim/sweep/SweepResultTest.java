@@ -54,6 +54,12 @@ class SweepResultTest {
 
   private static SweepResult result(LearnerFigure metric, double mean, double error, int runs) {
     return new SweepResult(
-        null, metric, new Estimate(mean, error, runs), runs, Double.NaN, StalenessTheory.Kind.NONE);
+        null,
+        metric,
+        new Estimate(mean, error, runs),
+        runs,
+        false,
+        Double.NaN,
+        StalenessTheory.Kind.NONE);
   }
 }

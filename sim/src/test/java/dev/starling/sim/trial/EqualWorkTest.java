@@ -22,7 +22,7 @@ class EqualWorkTest {
         "run.seconds=100;churn.mean-up=18s;churn.mean-down=2s | 55.555556"
       })
   void shouldEndWhenAllTogetherHaveMadeTheUpdates(String condition, double seconds) {
-    assertThat(EqualWork.config(plan("swift", condition), 1).describe("trial").limits())
+    assertThat(EqualWork.of(plan("swift", condition), 1).config(1).describe("trial").limits())
         .satisfies(
             limits -> {
               assertThat(limits.updates()).isZero();
@@ -33,7 +33,8 @@ class EqualWorkTest {
   @Test
   void shouldLetEachMakeItsUpdatesInRounds() {
     TrialPlan plan = plan("dsgd", "clock.speeds=[0.1,1,1,1]");
-    assertThat(EqualWork.config(plan, 1).describe("trial").limits().updates()).isEqualTo(1000);
+    assertThat(EqualWork.of(plan, 1).config(1).describe("trial").limits().updates())
+        .isEqualTo(1000);
   }
 
   @Test

@@ -10,7 +10,9 @@ import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.RunLock;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.ExperimentCatalogue;
+import dev.starling.sim.experiment.TrialHost;
 import dev.starling.sim.sweep.SweepRows;
+import dev.starling.sim.trial.RealTrials;
 import dev.starling.sim.trial.VirtualTrials;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,16 +22,15 @@ import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.agrona.concurrent.SystemNanoClock;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * {@code starling experiment}: runs a parameter sweep in virtual time and compares it with theory.
- */
+/** {@code starling experiment}: runs a parameter sweep and compares it with theory. */
 @Command(
     name = "experiment",
-    header = "Runs an experiment in virtual time and compares it with theory.",
+    header = "Runs an experiment in virtual or real time and compares it with theory.",
     description = {
       "",
       "An experiment file states a claim, the criteria that would refute it, and a"
@@ -65,6 +66,7 @@ import picocli.CommandLine.Parameters;
       "  measuring.evaluation    in a sweep, an interval such as 100ms records learning curves",
       "  trial.target-accuracy   the test accuracy for target-seconds; by default the validation",
       "                          accuracy of run.until, or else 0.8",
+      "  trial.time              real, the default with --jvms or --cluster, or virtual",
       "Keys that tune the learning rate, in a sweep or an arm:",
       "  trial.step-sizes        candidate learning rates, such as \"0.1, 0.2\"; the lowest",
       "                          validation loss of the worst learner wins",
@@ -107,6 +109,7 @@ import picocli.CommandLine.Parameters;
       "  starling experiment staleness-law",
       "  starling experiment staleness-law --set 'sweep.learners=[10, 100]' --seeds 5 --out small",
       "  starling experiment mine.conf --jobs 4",
+      "  starling experiment law-on-jvms --jvms 4",
       "  starling experiment all"
     })
 public final class ExperimentCommand extends BaseCommand implements Callable<Integer> {
@@ -138,7 +141,7 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
       names = "--jobs",
       paramLabel = "N",
       description =
-          "Number of parallel runs; results do not depend on it. Default: ${DEFAULT-VALUE}",
+          "Number of parallel runs in virtual time; results do not depend on it. Default: ${DEFAULT-VALUE}",
       defaultValue = "2")
   private int jobs;
 
@@ -146,9 +149,21 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Output directory. Default: runs/NAME; with 'all', one directory per experiment"
+          "Output directory. Default: runs/NAME, or runs/NAME-real in real time; with 'all', one directory per experiment"
               + " in runs.")
   private Path out;
+
+  @Option(
+      names = "--jvms",
+      paramLabel = "N",
+      description =
+          "Runs in real time, on so many JVMs of this machine; --cluster does so on a cluster. Needs engine = learners.")
+  private Integer jvms;
+
+  @ArgGroup(exclusive = false)
+  private SubmitOptions cluster;
+
+  private TrialHost host = new VirtualTrials();
 
   @Override
   public Integer call() throws InterruptedException {
@@ -160,7 +175,9 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
       throw new IllegalArgumentException("--seeds must be at least 1, was " + seeds);
     }
     Check.atLeast("--jobs", jobs, 1);
-    if (name.equals(ALL)) {
+    if (jvms != null || cluster != null) {
+      runInRealTime();
+    } else if (name.equals(ALL)) {
       runAll(out == null ? Path.of(RUNS) : out);
     } else {
       Path directory = out == null ? Path.of(RUNS, ExperimentCatalogue.nameOf(name)) : out;
@@ -169,6 +186,22 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
     }
     console.result().flush();
     return ExitCode.OK.number();
+  }
+
+  private void runInRealTime() throws InterruptedException {
+    if (name.equals(ALL) || (jvms != null && cluster != null)) {
+      throw new IllegalArgumentException(
+          "real time needs one experiment, and either --jvms or --cluster");
+    }
+    int count = jvms == null ? 1 : jvms;
+    Check.within("--jvms", count, 1, LocalCommand.MAX_JVMS);
+    Path directory = out == null ? Path.of(RUNS, ExperimentCatalogue.nameOf(name) + "-real") : out;
+    loadKernelsOf(directory);
+    try (ExperimentNodes nodes =
+        new ExperimentNodes(cluster, count, directory, console, interruption)) {
+      host = new RealTrials(new VirtualTrials(), nodes);
+      run(open(name), name, directory);
+    }
   }
 
   private void runAll(Path directory) throws InterruptedException {
@@ -192,7 +225,7 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
   }
 
   private Experiment open(String nameOrFile) {
-    return ExperimentCatalogue.open(nameOrFile, sets, seedCount(), new VirtualTrials());
+    return ExperimentCatalogue.open(nameOrFile, sets, seedCount(), host);
   }
 
   private OptionalInt seedCount() {
@@ -220,13 +253,21 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
 
   private void run(Experiment experiment, String typed, Path directory)
       throws InterruptedException {
+    boolean isReal = experiment.points().stream().anyMatch(point -> point.trial().isRealTime());
+    if (isReal != host.realNodes().isPresent()) {
+      throw new IllegalArgumentException(
+          isReal
+              ? experiment.name()
+                  + " has points with trial.time = real: add --jvms N or --cluster HOST"
+              : "--jvms and --cluster need engine = learners, and a point with trial.time = real");
+    }
     Path rows = directory.resolve(SweepRows.FILE);
     KernelRecord.selectForExperiment(rows).ifPresent(console::warn);
     SweepProgress progress = new SweepProgress(console, SystemNanoClock.INSTANCE);
     List<String> table;
     try (RunLock held = RunLock.claim(RunDirectory.at(directory))) {
       KernelRecord.recordForExperiment(rows);
-      table = ExperimentRun.run(experiment, directory, jobs, command(typed), progress);
+      table = ExperimentRun.run(experiment, directory, isReal ? 1 : jobs, command(typed), progress);
     }
     console.println("Claim under test: " + experiment.claim());
     console.result().println();
@@ -253,6 +294,10 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
     List<String> words = new ArrayList<>(List.of("starling", "experiment", typed));
     if (seeds != null) {
       words.addAll(List.of("--seeds", seeds.toString()));
+    }
+    if (jvms != null || cluster != null) {
+      words.addAll(
+          jvms == null ? List.of("--cluster", cluster.node) : List.of("--jvms", "" + jvms));
     }
     sets.forEach(set -> words.addAll(List.of("--set", set)));
     return words.stream().map(ShellWord::of).collect(Collectors.joining(" "));

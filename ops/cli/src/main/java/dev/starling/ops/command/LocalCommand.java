@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
       "  starling local --jvms 2 --learners 32 --clock paced --update-rate 20 --seconds 30"
     })
 public final class LocalCommand extends TrainingCommand {
-  private static final int MAX_JVMS = 64;
+  static final int MAX_JVMS = 64;
 
   @Option(
       names = "--jvms",

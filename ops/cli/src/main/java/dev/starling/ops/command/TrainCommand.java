@@ -4,7 +4,6 @@ import dev.starling.cluster.Futures;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.NodePorts;
-import dev.starling.cluster.client.ClientAddress;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.joining.SiteFoundException;
 import dev.starling.cluster.messages.ClusterStatus;
@@ -15,16 +14,12 @@ import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.site.Credentials;
 import dev.starling.cluster.site.Party;
 import dev.starling.cluster.tls.TlsCredential;
-import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.config.Hardware;
 import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.config.Sharding;
-import dev.starling.data.SourceKind;
-import dev.starling.keys.Keys;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.SiteSelectionOptions;
-import dev.starling.ops.options.TlsOptions;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.process.Versions;
@@ -35,7 +30,6 @@ import dev.starling.ops.sites.SitesRequest;
 import dev.starling.ops.sites.SitesRun;
 import dev.starling.ops.training.ClusterStorage;
 import dev.starling.ops.training.ClusterTrainer;
-import dev.starling.ops.training.ControlTls;
 import dev.starling.ops.training.FollowingTrainer;
 import dev.starling.ops.training.RemoteTrainer;
 import dev.starling.ops.training.Trainer;
@@ -106,38 +100,7 @@ public final class TrainCommand extends TrainingCommand {
 
   private Optional<EarlyActorSystem> early = Optional.empty();
 
-  enum Seal {
-    ON,
-    OFF
-  }
-
-  static final class Standing {
-    @Option(
-        names = "--cluster",
-        paramLabel = "HOST[:PORT]",
-        required = true,
-        description =
-            "Submits the run to the long-running cluster of this node, and downloads the"
-                + " results.")
-    private String node;
-
-    @Option(
-        names = "--cluster-name",
-        paramLabel = "NAME",
-        defaultValue = ClusterOption.DEFAULT_NAME,
-        description = "Name that the cluster's nodes were started with. Default: ${DEFAULT-VALUE}.")
-    private String name;
-
-    @ArgGroup(exclusive = false)
-    private TlsOptions.Files tls;
-
-    @Option(
-        names = "--seal",
-        paramLabel = "on|off",
-        description =
-            "Authenticated encryption of models sent between machines. Default: on. With off, which is faster, anyone on the network can read and inject models.")
-    private Seal seal;
-
+  static final class Standing extends SubmitOptions {
     @Option(
         names = "--sites",
         description =
@@ -146,47 +109,10 @@ public final class TrainCommand extends TrainingCommand {
     private boolean isAtSites;
 
     @Option(
-        names = "--send-data",
-        description =
-            "Sends the files of --data, --validation and --test to the nodes that lack them. The nodes keep them in a cache. Not for --sites or --placement local.")
-    private boolean sendsData;
-
-    @Option(
         names = "--detach",
         description =
             "Prints the run's id and exits once the nodes have all that they need, also if the run is queued. 'starling fetch' gets the results.")
     private boolean detaches;
-
-    @Option(
-        names = "--no-wait",
-        description = "Fails if the cluster is busy. Default: the run waits for its turn.")
-    private boolean refusesToWait;
-
-    Optional<TlsSettings> identity(RunConfig config) {
-      return tls == null ? ControlTls.of(config) : Optional.of(tls.settings());
-    }
-
-    ClusterClient connect(RunConfig config) {
-      // The default of cluster.host, the loopback address, is of no use to another machine.
-      ClientAddress own =
-          new ClientAddress(
-              Optional.of(config.clusterHost()).filter(host -> !host.equals(Keys.LOOPBACK_HOST)),
-              config.clusterPort());
-      ClusterClient client =
-          ClusterClient.connect(
-              name,
-              HostPort.parse(node, NodePorts.DEFAULT_CONTROL),
-              own,
-              TlsCredential.orToken(identity(config)),
-              config.akka());
-      if (seal == Seal.OFF) {
-        client.leaveFramesOpen();
-      }
-      if (refusesToWait) {
-        client.refuseToWait();
-      }
-      return client;
-    }
   }
 
   @Override
@@ -325,7 +251,7 @@ public final class TrainCommand extends TrainingCommand {
     try (KnownSites sites =
         new KnownSites(self, HostPort.parse(standing.node, NodePorts.DEFAULT_CONTROL))) {
       SitesRun run = new SitesRun(sites, options.sitesOutput(console));
-      boolean isSealed = standing.seal != Seal.OFF;
+      boolean isSealed = standing.seal != SubmitOptions.Seal.OFF;
       return (options.isDryRun()
               ? run.dryRun(request, isSealed)
               : run.train(request, isSealed, interruption))
@@ -458,12 +384,10 @@ public final class TrainCommand extends TrainingCommand {
    * Applies {@code --send-data}, which a resumed run remembers, and which data from Python imply.
    */
   private TrainRequest withSender(TrainRequest request) {
-    SourceKind kind = request.run().data().source().kind();
     boolean sends =
         standing != null
             && !options.isDryRun()
-            && (standing.sendsData || options.resumesSentData() || kind == SourceKind.DATASET)
-            && kind.namesFiles();
+            && standing.sends(request.run(), options.resumesSentData());
     return sends ? request.sendingDataFrom(reach(request.config()).address()) : request;
   }
 

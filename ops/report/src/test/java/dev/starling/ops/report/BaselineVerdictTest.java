@@ -82,8 +82,7 @@ class BaselineVerdictTest {
 
     assertThat(BaselineVerdict.of(held).detail())
         .endsWith(
-            "Gossip was limited by back-pressure from the link or lane for 95.0 % of the time: λ 41.0,"
-                + " which predicts a staleness of 2.40.");
+            "Gossip was limited by back-pressure from the link or lane for 95.0 % of the time: λ 41.0.");
     assertThat(BaselineVerdict.of(sample).detail()).doesNotContain("held");
   }
 

@@ -21,6 +21,7 @@ import dev.starling.summary.FitSummary;
 import dev.starling.summary.ModelScore;
 import dev.starling.summary.PrivacySummary;
 import dev.starling.summary.Problem;
+import dev.starling.summary.RateShortfall;
 import dev.starling.summary.RunMeasurements;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.RunSummaryBuilder;
@@ -299,15 +300,18 @@ public final class RunEvaluator {
             outcome.measured().test(),
             outcome.measured().host(),
             outcome.measured().seconds());
-    return summary.toBuilder()
-        .problems(
-            ProblemDetector.detect(
-                summary,
-                rows,
-                run,
-                evaluationSet,
-                Stream.concat(absence.stream(), silentLinks.stream()).toList()))
-        .build();
+    List<Problem> ofCluster = Stream.concat(absence.stream(), silentLinks.stream()).toList();
+    List<Problem> problems =
+        Stream.concat(
+                RateShortfall.of(outcome.measured())
+                    .filter(any -> ofCluster.isEmpty())
+                    .map(RateShortfall::problem)
+                    .stream(),
+                Stream.ofNullable(
+                        ProblemDetector.detect(summary, rows, run, evaluationSet, ofCluster))
+                    .flatMap(List::stream))
+            .toList();
+    return summary.toBuilder().problems(problems.isEmpty() ? null : problems).build();
   }
 
   private static Spread spread(Outcome outcome, DoubleUnaryOperator ofLoss) {

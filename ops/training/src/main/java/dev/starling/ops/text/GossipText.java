@@ -72,8 +72,7 @@ public final class GossipText {
   /** Says how much back-pressure limited the gossip. */
   public static String backPressure(Clamp clamp) {
     return "back-pressure from the link or lane for %s of the time: λ %s"
-            .formatted(share(clamp.share()), compact(clamp.carriedRate()))
-        + clause(", which predicts a staleness of %s", clamp.predictedStaleness(), 2);
+        .formatted(share(clamp.share()), compact(clamp.carriedRate()));
   }
 
   private static void heldBack(GossipSummary gossip, UpdateSummary updates, FactList facts) {

@@ -54,7 +54,7 @@ public final class RunFollower {
   }
 
   /** Sets the callback of {@link #follow} for the run's place in the queue. */
-  void onQueued(Consumer<RunEvent.Queued> callback) {
+  public void onQueued(Consumer<RunEvent.Queued> callback) {
     queued = callback;
   }
 

@@ -122,8 +122,9 @@ final class ResultsSection {
     String measured = number(result.measured().mean());
     String theory = number(result.theory());
     if (result.lacksValue()) {
-      return "%s (%s runs with a value)%s"
-          .formatted(ABSENT, result.runsText(), result.hasPrediction() ? " / " + theory : "");
+      String cause =
+          result.hasMissedRates() ? "missed rates" : result.runsText() + " runs with a value";
+      return "%s (%s)%s".formatted(ABSENT, cause, result.hasPrediction() ? " / " + theory : "");
     }
     return switch (result.verdict()) {
       case NO_THEORY ->

@@ -197,7 +197,8 @@ final class SweepChart {
         + (hasTheory ? "; solid lines: theory" : "")
         + (hidden == 0
             ? ""
-            : "; %d %s not shown".formatted(hidden, hidden == 1 ? "point" : "points"));
+            : "; %d %s not shown".formatted(hidden, hidden == 1 ? "point" : "points"))
+        + (all.stream().anyMatch(SweepResult::hasMissedRates) ? " (missed rates)" : "");
   }
 
   private void theory(List<SweepResult> points, Pen pen) {

@@ -1,4 +1,4 @@
-package dev.starling.sim.experiment;
+package dev.starling.config;
 
 import dev.starling.gossiprate.StalenessLaw;
 
@@ -7,7 +7,7 @@ import dev.starling.gossiprate.StalenessLaw;
  * numbers, {@code n}, {@code ln n}, {@code H(n-1)} (the harmonic number) and {@code lambda}, such
  * as {@code 2 * ln n} or {@code 1 / lambda}, evaluated from left to right. Stateless.
  */
-final class RateFormula {
+public final class RateFormula {
   private static final String FORMS =
       ": write a number, n, ln n, H(n-1) or lambda, joined by * and /, such as 2 * ln n";
 
@@ -18,7 +18,7 @@ final class RateFormula {
    *
    * @param lambda the gossip rate; NaN if the formula must not refer to it
    */
-  static double value(String text, int learners, double lambda) {
+  public static double value(String text, int learners, double lambda) {
     // Keeps each operator as a separate token; a missing operand becomes an empty token.
     String[] parts = text.split("(?=[*/])|(?<=[*/])", -1);
     double value = factor(text, parts[0], learners, lambda);
