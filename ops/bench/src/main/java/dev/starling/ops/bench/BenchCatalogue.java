@@ -5,7 +5,6 @@ import dev.starling.ops.bench.lan.LanBenchmark;
 import dev.starling.ops.bench.lan.ScalingBenchmark;
 import dev.starling.ops.bench.nodes.GossipBenchmark;
 import dev.starling.ops.bench.nodes.LanTransferBenchmark;
-import dev.starling.ops.bench.nodes.RoundsBenchmark;
 import dev.starling.ops.bench.nodes.TransferBenchmark;
 import dev.starling.ops.bench.nodes.UdpTransferBenchmark;
 import dev.starling.ops.bench.simulation.GrowthBenchmark;
@@ -25,7 +24,6 @@ final class BenchCatalogue {
           new UdpTransferBenchmark(),
           new LanTransferBenchmark(),
           new GossipBenchmark(),
-          new RoundsBenchmark(),
           new NodeBenchmark(),
           new SgdBenchmark(),
           new LeNetBenchmark(),

@@ -1,8 +1,7 @@
-"""PyTorch's side of `starling bench gossip` and `bench rounds`: one of some processes that each make a step of SGD on
-one thread and then mix their whole models over gloo. Reads "SECONDS" lines, answers steps per second of this process.
+"""PyTorch's side of `starling bench gossip`: one of two processes that each make a step of SGD on one thread and
+then mix their whole models over gloo. Reads "SECONDS" lines, answers steps per second of this process.
 
-Arguments: rank, port, batch size, width of the hidden layer, features, samples, number of processes, and whether each
-averages with both neighbours on a ring ("ring") or with all ("all").
+Arguments: rank, port, batch size, width of the hidden layer, features, samples.
 """
 import os
 import sys
@@ -19,17 +18,15 @@ BLOCK = 20
 STEP_SIZE = 0.001
 
 rank, port, batch, hidden, features, samples = (int(word) for word in sys.argv[1:7])
-world, mixing = int(sys.argv[7]), sys.argv[8]
 os.environ.update(MASTER_ADDR="127.0.0.1", MASTER_PORT=str(port), GLOO_SOCKET_IFNAME="lo")
 torch.set_num_threads(1)
 torch.manual_seed(rank)
-dist.init_process_group("gloo", rank=rank, world_size=world)
+dist.init_process_group("gloo", rank=rank, world_size=2)
 x = torch.rand(samples, features) * (torch.rand(samples, features) < 0.5)
 y = torch.randint(0, CLASSES, (samples,))
 model = nn.Sequential(nn.Linear(features, hidden), nn.ReLU(), nn.Linear(hidden, CLASSES))
 optimizer = torch.optim.SGD(model.parameters(), STEP_SIZE)
-neighbours = sorted({(rank + 1) % world, (rank - 1) % world})
-received = [torch.empty(sum(each.numel() for each in model.parameters())) for _ in neighbours]
+received = torch.empty(sum(each.numel() for each in model.parameters()))
 
 
 def step() -> None:
@@ -39,19 +36,9 @@ def step() -> None:
     optimizer.step()
     with torch.no_grad():
         own = parameters_to_vector(model.parameters())
-        if mixing == "all":
-            dist.all_reduce(own)
-            mixed = own.div_(world)
-        else:
-            under_way = [dist.isend(own, each) for each in neighbours]
-            under_way += [dist.irecv(there, each) for there, each in zip(received, neighbours)]
-            for each in under_way:
-                each.wait()
-            mixed = own
-            for there in received:
-                mixed.add_(there)
-            mixed.div_(1 + len(neighbours))
-        vector_to_parameters(mixed, model.parameters())
+        for each in [dist.isend(own, 1 - rank), dist.irecv(received, 1 - rank)]:
+            each.wait()
+        vector_to_parameters(own.add_(received).div_(2), model.parameters())
 
 
 print("= ready torch", torch.__version__, flush=True)

@@ -40,7 +40,7 @@ public final class GossipBenchmark extends Benchmark {
         new SimpleContender(
             "gossip off", seconds -> nodes.run(alone, false, seconds).steps(), () -> "", nodes));
     if (!pace.small()) {
-      which.overGloo(2, "ring").ifPresent(all::add);
+      which.overGloo().ifPresent(all::add);
     }
     return all;
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The workload of the benchmarks that both step and mix: SGD of an MLP on generated images.
+ * The workload of the benchmark that both steps and mixes: SGD of an MLP on generated images.
  *
  * @param hidden width of the MLP's hidden layer
  */
@@ -37,21 +37,20 @@ record SteppingCase(GeneratedImages.Shape images, int hidden) {
   }
 
   /**
-   * Starts the baseline: single-threaded PyTorch processes that take a step and then average their
-   * models over Gloo. It measures the total steps per second of all ranks.
+   * Starts the baseline: two single-threaded PyTorch processes that take a step and then average
+   * their models over Gloo. It measures the total steps per second of all ranks.
    *
-   * @param processes at least 2
-   * @param mixing {@code ring} to average with two neighbours, {@code all} for all-reduce
    * @return empty, after a notice on standard error, if no Python has PyTorch
    */
-  Optional<Contender> overGloo(int processes, String mixing) {
+  Optional<Contender> overGloo() {
+    int processes = 2;
     int port = PairAddresses.tcpPorts().get(0);
     int features = images.side() * images.side();
     int samples = images.samples() / processes;
     return TorchScript.start(
             "gossip_torch.py",
             processes,
-            rank -> List.of(rank, port, BATCH, hidden, features, samples, processes, mixing),
+            rank -> List.of(rank, port, BATCH, hidden, features, samples),
             rank -> List.of())
         .map(ranks -> ranks.as("PyTorch + gloo", rank -> ""));
   }
