@@ -1,5 +1,7 @@
 package dev.starling.cluster;
 
+import dev.starling.check.Check;
+
 /**
  * The network address of a node's control plane.
  *
@@ -10,14 +12,11 @@ public record HostPort(String host, int port) {
   private static final int MAX_PORT = 65_535;
 
   public HostPort {
-    if (host.isBlank() || port < 1 || port > MAX_PORT) {
-      throw new IllegalArgumentException(
-          "a node address must be HOST:PORT with a port in [1, 65535], not '"
-              + host
-              + ":"
-              + port
-              + "'");
-    }
+    Check.argument(
+        !host.isBlank() && port >= 1 && port <= MAX_PORT,
+        "a node address must be HOST:PORT with a port in [1, 65535], not '%s:%s'",
+        host,
+        port);
   }
 
   /**

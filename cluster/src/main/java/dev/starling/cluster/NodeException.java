@@ -4,6 +4,10 @@ package dev.starling.cluster;
 public class NodeException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  public NodeException(String message) {
+    super(message);
+  }
+
   public NodeException(String message, Throwable cause) {
     super(message, cause);
   }

@@ -64,12 +64,8 @@ public final class Checkpoint {
     int bytes = image.limit();
     if (bytes < CheckpointLayout.HEADER_BYTES || bytes > MAX_BYTES) {
       throw new DamagedCheckpointException(
-          bytes
-              + " bytes, where "
-              + CheckpointLayout.HEADER_BYTES
-              + " to "
-              + MAX_BYTES
-              + " can be");
+          "%s bytes, where %s to %s can be"
+              .formatted(bytes, CheckpointLayout.HEADER_BYTES, MAX_BYTES));
     }
     long format = image.getLong(0);
     // The last of the eight bytes is the version.

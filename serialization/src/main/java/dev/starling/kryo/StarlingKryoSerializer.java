@@ -142,11 +142,8 @@ public final class StarlingKryoSerializer extends JSerializer {
       return constructor.newInstance();
     } catch (ReflectiveOperationException | ClassCastException e) {
       throw new IllegalArgumentException(
-          REGISTRATIONS
-              + " names "
-              + className
-              + ", which is no class that implements KryoRegistrations and has a constructor"
-              + " without arguments",
+          "%s names %s, which is no class that implements KryoRegistrations and has a constructor without arguments"
+              .formatted(REGISTRATIONS, className),
           e);
     }
   }

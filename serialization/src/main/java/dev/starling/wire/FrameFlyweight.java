@@ -141,17 +141,8 @@ public final class FrameFlyweight extends ReusedFrame {
     if (buffer == null) {
       return "no frame";
     }
-    return kind
-        + " "
-        + offset
-        + " to "
-        + (offset + length)
-        + " of "
-        + pushSequence
-        + " from learner "
-        + source
-        + " to learner "
-        + target;
+    return "%s %s to %s of %s from learner %s to learner %s"
+        .formatted(kind, offset, offset + length, pushSequence, source, target);
   }
 
   private void requireFrame(Payload wanted) {

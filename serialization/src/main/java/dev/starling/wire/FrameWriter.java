@@ -82,14 +82,8 @@ public final class FrameWriter {
       double capacityIntegral) {
     if (source < 0 || target < 0 || pushSequence < 0 || sourceVersion < 0) {
       throw new IllegalArgumentException(
-          "learners, sequence and version of a push must not be negative: source "
-              + source
-              + ", target "
-              + target
-              + ", sequence "
-              + pushSequence
-              + ", version "
-              + sourceVersion);
+          "learners, sequence and version of a push must not be negative: source %s, target %s, sequence %s, version %s"
+              .formatted(source, target, pushSequence, sourceVersion));
     }
     if (!Double.isFinite(capacityIntegral)) {
       throw new IllegalArgumentException(
@@ -251,10 +245,8 @@ public final class FrameWriter {
   private static int maxElements(int maxPayloadBytes, int elementBytes) {
     if (maxPayloadBytes < FrameLayout.HEADER_BYTES + elementBytes) {
       throw new IllegalArgumentException(
-          "a frame takes at least "
-              + (FrameLayout.HEADER_BYTES + elementBytes)
-              + " bytes; the transport takes "
-              + maxPayloadBytes);
+          "a frame takes at least %s bytes; the transport takes %s"
+              .formatted(FrameLayout.HEADER_BYTES + elementBytes, maxPayloadBytes));
     }
     return (maxPayloadBytes - FrameLayout.HEADER_BYTES) / elementBytes;
   }

@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.check.Check;
 import dev.starling.checkpoint.Checkpoint;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
@@ -56,9 +57,7 @@ final class VirtualMembership {
     BitSet first = new BitSet();
     first.set(0, slots.length);
     first.andNot(churn.absentAtFirst());
-    if (first.isEmpty()) {
-      throw new IllegalArgumentException("churn must leave at least one learner at the start");
-    }
+    Check.argument(!first.isEmpty(), "churn must leave at least one learner at the start");
     presence.begin(first);
     first.stream().forEach(this::learnerSlot);
   }

@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.check.Check;
 import dev.starling.keys.Keys;
 import dev.starling.run.ChurnOptions;
 import dev.starling.run.NetworkOptions;
@@ -46,8 +47,6 @@ public record VirtualOptions(
           "network.bandwidth gives each learner a link of its own; with machines.count, use machines.bandwidth instead");
     }
     Keys.EVALUATED_LEARNERS.require(evaluatedLearners);
-    if (network == null || churn == null) {
-      throw new IllegalArgumentException("network and churn must be given");
-    }
+    Check.argument(network != null && churn != null, "network and churn must be given");
   }
 }

@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.check.Check;
 import dev.starling.config.LearnerRanges;
 import dev.starling.config.VirtualConfig;
 import dev.starling.keys.Keys;
@@ -105,13 +106,11 @@ public final class VirtualOptionsReader {
     if (count == 0) {
       return MachineOptions.NONE;
     }
-    if (count > run.learners()) {
-      throw new IllegalArgumentException(
-          "machines.count must be at most the number of learners, "
-              + run.learners()
-              + ", but is "
-              + count);
-    }
+    Check.argument(
+        count <= run.learners(),
+        "machines.count must be at most the number of learners, %s, but is %s",
+        run.learners(),
+        count);
     MachineTransport transport =
         MachineTransport.valueOf(config.get(Keys.MACHINE_TRANSPORT).toUpperCase(Locale.ROOT));
     return new MachineOptions(

@@ -1,5 +1,6 @@
 package dev.starling.algorithm;
 
+import dev.starling.check.Check;
 import dev.starling.topology.MixingRounds;
 import dev.starling.topology.SpectralGap;
 import dev.starling.topology.Topology;
@@ -44,9 +45,7 @@ public enum GraphRequirement {
    */
   public void check(Topology graph, String subject) {
     String violation = graph.size() == 1 ? "" : violation(graph);
-    if (!violation.isEmpty()) {
-      throw new IllegalArgumentException(subject + " needs " + text + ", and " + violation);
-    }
+    Check.argument(violation.isEmpty(), "%s needs %s, and %s", subject, text, violation);
   }
 
   /** Returns what is wrong with the graph; empty if nothing is. */

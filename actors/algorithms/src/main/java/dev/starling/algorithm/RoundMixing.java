@@ -1,5 +1,6 @@
 package dev.starling.algorithm;
 
+import dev.starling.check.Check;
 import dev.starling.params.ParameterVector;
 import java.util.function.BiConsumer;
 import java.util.function.DoubleConsumer;
@@ -20,9 +21,7 @@ import java.util.function.DoubleSupplier;
 public record RoundMixing(Among among, Offer offer, Take take, int from, int to, boolean isPacked) {
 
   public RoundMixing {
-    if (from < 0 || to <= from) {
-      throw new IllegalArgumentException("nothing to send from " + from + " to " + to);
-    }
+    Check.argument(from >= 0 && to > from, "nothing to send from %s to %s", from, to);
   }
 
   /** Creates an uncompressed exchange of a range of elements. */

@@ -1,5 +1,6 @@
 package dev.starling.topology;
 
+import dev.starling.check.Check;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -19,9 +20,7 @@ record EdgeLine(String text, List<String> words, boolean hasAttribute) {
 
   static EdgeLine of(String line) {
     Matcher parts = LINE.matcher(line.strip().startsWith("%") ? "" : line);
-    if (!parts.matches()) {
-      throw new IllegalArgumentException("an edge is a line of text");
-    }
+    Check.argument(parts.matches(), "an edge is a line of text");
     Matcher weight = WEIGHT.matcher(parts.group(2) == null ? "" : parts.group(2));
     Stream<String> attribute = weight.find() ? Stream.of(weight.group(1)) : Stream.of();
     return new EdgeLine(

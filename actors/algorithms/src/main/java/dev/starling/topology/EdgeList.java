@@ -38,11 +38,8 @@ final class EdgeList {
   static void requireRoom(double edges) {
     if (edges > MOST) {
       throw new IllegalArgumentException(
-          "the graph would have "
-              + (long) edges
-              + " edges, of which at most "
-              + MOST
-              + " are stored");
+          "the graph would have %s edges, of which at most %s are stored"
+              .formatted((long) edges, MOST));
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.starling.topology;
 
+import dev.starling.check.Check;
+
 /**
  * The hypercube of n = 2^τ learners with degree τ: neighbours' indices differ in one bit.
  * Neighbours are computed, not stored.
@@ -7,9 +9,7 @@ package dev.starling.topology;
 record HypercubeTopology(int size) implements Topology {
 
   HypercubeTopology {
-    if (Integer.bitCount(size) != 1) {
-      throw new IllegalArgumentException("a hypercube has 2^τ learners, not " + size);
-    }
+    Check.argument(Integer.bitCount(size) == 1, "a hypercube has 2^τ learners, not %s", size);
   }
 
   @Override

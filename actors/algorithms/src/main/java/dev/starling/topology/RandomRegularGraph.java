@@ -1,5 +1,6 @@
 package dev.starling.topology;
 
+import dev.starling.check.Check;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 
@@ -51,38 +52,26 @@ final class RandomRegularGraph {
       }
     }
     throw new IllegalArgumentException(
-        "no connected "
-            + degree
-            + "-regular graph of "
-            + learners
-            + " learners in "
-            + MAX_DRAWS
-            + " draws; choose K of 3 or more, or \"ring\" for K = 2");
+        "no connected %s-regular graph of %s learners in %s draws; choose K of 3 or more, or \"ring\" for K = 2"
+            .formatted(degree, learners, MAX_DRAWS));
   }
 
   private static void requirePossible(int learners, int degree) {
     if (degree < 1 || degree >= learners) {
       throw new IllegalArgumentException(
-          "random-regular:K needs K from 1 to "
-              + (learners - 1)
-              + " with "
-              + learners
-              + " learners, was "
-              + degree);
+          "random-regular:K needs K from 1 to %s with %s learners, was %s"
+              .formatted(learners - 1, learners, degree));
     }
     if (degree == 1 && learners > 2) {
       throw new IllegalArgumentException(
           "random-regular:1 pairs learners off, which is connected only with 2 learners, not "
               + learners);
     }
-    if ((long) learners * degree % 2 != 0) {
-      throw new IllegalArgumentException(
-          "random-regular:"
-              + degree
-              + " does not exist with "
-              + learners
-              + " learners: learners × K must be even");
-    }
+    Check.argument(
+        (long) learners * degree % 2 == 0,
+        "random-regular:%s does not exist with %s learners: learners × K must be even",
+        degree,
+        learners);
   }
 
   /** Pairs the stubs and returns whether all were matched. */

@@ -1,5 +1,6 @@
 package dev.starling.topology;
 
+import dev.starling.check.Check;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,9 +44,7 @@ public final class Topologies {
 
   /** Builds a topology like {@link #parse(String, int, long)}, opening files with {@code files}. */
   public static Topology parse(String spec, int learners, long seed, TextOpener files) {
-    if (learners < 1) {
-      throw new IllegalArgumentException("a topology needs at least 1 learner, was " + learners);
-    }
+    Check.argument(learners >= 1, "a topology needs at least 1 learner, was %s", learners);
     String[] parts = spec.split(":", 2);
     String argument = parts.length == 1 ? "" : parts[1];
     GraphRequest request = new GraphRequest(spec, argument, learners, seed, files);

@@ -1,8 +1,21 @@
 package dev.starling.check;
 
-/** Range checks for values that are not configuration keys, or are only a part of one. */
+/**
+ * Preconditions, and range checks for values that are not configuration keys, or are only a part of
+ * one. A call may allocate, so a learner's steps and frames test with a plain {@code if}.
+ */
 public final class Check {
   private Check() {}
+
+  /**
+   * Throws an {@link IllegalArgumentException} with the formatted text unless the condition holds.
+   */
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
+  public static void argument(boolean holds, String format, Object... values) {
+    if (!holds) {
+      throw new IllegalArgumentException(format.formatted(values));
+    }
+  }
 
   public static void text(String key, String value) {
     if (value == null || value.isBlank()) {

@@ -1,2 +1,2 @@
-/** Range checks of arguments, with uniform error texts. */
+/** Checks of arguments, with uniform error texts. */
 package dev.starling.check;

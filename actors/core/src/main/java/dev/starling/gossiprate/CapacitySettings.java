@@ -61,10 +61,8 @@ public sealed interface CapacitySettings {
       boolean isTarget = target > 0 && !Double.isInfinite(target) && rate == 0;
       if (!isRate && !isTarget) {
         throw new IllegalArgumentException(
-            "an opportunistic scheme needs either a rate or a target above 0, was rate "
-                + rate
-                + ", target "
-                + target);
+            "an opportunistic scheme needs either a rate or a target above 0, was rate %s, target %s"
+                .formatted(rate, target));
       }
     }
 

@@ -1,5 +1,6 @@
 package dev.starling.learning;
 
+import dev.starling.check.Check;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
@@ -40,17 +41,13 @@ public final class LearnerStateFormat {
   static void requireHeader(StateReader in, int learner, int parameters) {
     requireKnown(in);
     int savedLearner = in.getInt();
-    if (savedLearner != learner) {
-      throw new IllegalArgumentException(
-          "the state is of learner " + savedLearner + ", not of " + learner);
-    }
+    Check.argument(
+        savedLearner == learner, "the state is of learner %s, not of %s", savedLearner, learner);
     int savedParameters = in.getInt();
-    if (savedParameters != parameters) {
-      throw new IllegalArgumentException(
-          "the state has a model of "
-              + savedParameters
-              + " parameters, this learner one of "
-              + parameters);
-    }
+    Check.argument(
+        savedParameters == parameters,
+        "the state has a model of %s parameters, this learner one of %s",
+        savedParameters,
+        parameters);
   }
 }

@@ -359,10 +359,8 @@ public final class VersionVector {
     ownLost = in.getLong();
     if (Version.incarnation(saved) > Version.incarnation(own)) {
       throw new IllegalArgumentException(
-          "the state is of incarnation "
-              + Version.incarnation(saved)
-              + ", above this learner's "
-              + Version.incarnation(own));
+          "the state is of incarnation %s, above this learner's %s"
+              .formatted(Version.incarnation(saved), Version.incarnation(own)));
     }
     boolean isNewest = Version.incarnation(saved) == Version.incarnation(own);
     formerOwn = isNewest ? savedFormer : saved;

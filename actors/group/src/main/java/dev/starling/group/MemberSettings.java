@@ -1,5 +1,6 @@
 package dev.starling.group;
 
+import dev.starling.check.Check;
 import dev.starling.learning.external.ExternalLearner;
 import java.util.List;
 
@@ -74,8 +75,6 @@ public record MemberSettings(
   }
 
   private static void require(boolean holds, String rule, Object value) {
-    if (!holds) {
-      throw new IllegalArgumentException(rule + ", was " + value);
-    }
+    Check.argument(holds, "%s, was %s", rule, value);
   }
 }

@@ -54,10 +54,8 @@ public final class Batch implements AutoCloseable {
   public static Batch allocate(int capacity, int width) {
     if (capacity < 1 || width < 1) {
       throw new IllegalArgumentException(
-          "a batch needs room for at least one sample of one feature, got "
-              + capacity
-              + " of "
-              + width);
+          "a batch needs room for at least one sample of one feature, got %s of %s"
+              .formatted(capacity, width));
     }
     return new Batch(capacity, width);
   }

@@ -139,12 +139,10 @@ public final class Models {
       case "softmax" -> Models::softmax;
       default ->
           throw new IllegalArgumentException(
-              "unknown model '"
-                  + spec
-                  + "'"
-                  + NearestName.question(spec.split(":", 2)[0], KINDS)
-                  + "; known: linear, logistic, softmax, mlp:WIDTH[,WIDTH…][:relu|:tanh], lenet,"
-                  + " lenet5, tabular[:WIDTH,…], dl4j:FILE, python:FILE.py:NAME and class:NAME");
+              ("unknown model '%s'%s; known: linear, logistic, softmax,"
+                      + " mlp:WIDTH[,WIDTH…][:relu|:tanh], lenet, lenet5, tabular[:WIDTH,…],"
+                      + " dl4j:FILE, python:FILE.py:NAME and class:NAME")
+                  .formatted(spec, NearestName.question(spec.split(":", 2)[0], KINDS)));
     };
   }
 

@@ -283,12 +283,8 @@ public final class PartitionTask implements LocalTask {
     int place = in.getInt();
     if (count != order.length || place < 0 || place > count) {
       throw new IllegalArgumentException(
-          "the state is at "
-              + place
-              + " of "
-              + count
-              + " samples, the partition has "
-              + order.length);
+          "the state is at %s of %s samples, the partition has %s"
+              .formatted(place, count, order.length));
     }
     int[] saved = new int[count];
     for (int i = 0; i < count; i++) {
@@ -332,19 +328,13 @@ public final class PartitionTask implements LocalTask {
       Model model, ParameterVector gradient, Batch batch, DataSet train) {
     if (gradient.length() != model.parameters()) {
       throw new IllegalArgumentException(
-          "the gradient has room for "
-              + gradient.length()
-              + " parameters, but the model has "
-              + model.parameters());
+          "the gradient has room for %s parameters, but the model has %s"
+              .formatted(gradient.length(), model.parameters()));
     }
     if (batch.width() != train.features()) {
       throw new IllegalArgumentException(
-          "the batch takes "
-              + batch.width()
-              + " features, "
-              + train.name()
-              + " has "
-              + train.features());
+          "the batch takes %s features, %s has %s"
+              .formatted(batch.width(), train.name(), train.features()));
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.starling.privacy;
 
+import dev.starling.check.Check;
+
 /**
  * A bound (ε, δ) on the privacy loss.
  *
@@ -8,11 +10,8 @@ package dev.starling.privacy;
  */
 public record PrivacyBudget(double epsilon, double delta) {
   public PrivacyBudget {
-    if (!(epsilon > 0) || Double.isInfinite(epsilon)) {
-      throw new IllegalArgumentException("epsilon must be above 0, was " + epsilon);
-    }
-    if (!(delta > 0 && delta < 1)) {
-      throw new IllegalArgumentException("delta must be in (0, 1), was " + delta);
-    }
+    Check.argument(
+        epsilon > 0 && !Double.isInfinite(epsilon), "epsilon must be above 0, was %s", epsilon);
+    Check.argument(delta > 0 && delta < 1, "delta must be in (0, 1), was %s", delta);
   }
 }

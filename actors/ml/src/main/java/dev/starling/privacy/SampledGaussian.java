@@ -1,5 +1,7 @@
 package dev.starling.privacy;
 
+import dev.starling.check.Check;
+
 /**
  * Repeated uses of the sampled Gaussian mechanism: each step includes each row with probability q,
  * sums a vector of norm at most C per row, and adds normal noise of deviation σ·C to each element.
@@ -23,9 +25,7 @@ public record SampledGaussian(double samplingRate, double noiseMultiplier, long 
       throw new IllegalArgumentException(
           "noise multiplier must be at least " + MIN_NOISE_MULTIPLIER + ", was " + noiseMultiplier);
     }
-    if (steps < 0) {
-      throw new IllegalArgumentException("steps must be at least 0, was " + steps);
-    }
+    Check.argument(steps >= 0, "steps must be at least 0, was %s", steps);
   }
 
   public SampledGaussian withSteps(long otherSteps) {

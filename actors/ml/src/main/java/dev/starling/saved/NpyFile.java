@@ -1,5 +1,6 @@
 package dev.starling.saved;
 
+import dev.starling.check.Check;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -129,9 +130,7 @@ public final class NpyFile {
     ByteBuffer prefix = readFully(in, PREFIX_BYTES);
     byte[] magic = new byte[MAGIC.length];
     prefix.get(magic);
-    if (!Arrays.equals(magic, MAGIC)) {
-      throw new IllegalArgumentException(file + ": not an .npy file of version 1.0");
-    }
+    Check.argument(Arrays.equals(magic, MAGIC), "%s: not an .npy file of version 1.0", file);
     int headerBytes = Short.toUnsignedInt(prefix.getShort());
     ByteBuffer header = readFully(in, headerBytes);
     int length = length(file, StandardCharsets.ISO_8859_1.decode(header).toString());

@@ -1,5 +1,6 @@
 package dev.starling.baseline;
 
+import dev.starling.check.Check;
 import dev.starling.data.DataSet;
 import dev.starling.data.Digests;
 import dev.starling.data.Fnv;
@@ -32,9 +33,7 @@ public record BaselineKey(String hex) {
 
   public BaselineKey {
     Objects.requireNonNull(hex, "hex");
-    if (!hex.matches("[0-9a-f]{32}")) {
-      throw new IllegalArgumentException("a key is 32 hexadecimal digits, was '" + hex + "'");
-    }
+    Check.argument(hex.matches("[0-9a-f]{32}"), "a key is 32 hexadecimal digits, was '%s'", hex);
   }
 
   /**

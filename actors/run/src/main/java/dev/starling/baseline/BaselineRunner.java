@@ -1,5 +1,6 @@
 package dev.starling.baseline;
 
+import dev.starling.check.Check;
 import dev.starling.platform.Daemons;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.Workspace;
@@ -65,12 +66,9 @@ public final class BaselineRunner {
       DoubleConsumer progress)
       throws InterruptedException {
     requireUpdates(assembly, updatesPerLearner);
-    if (!(seconds >= 0) || Double.isInfinite(seconds)) {
-      throw new IllegalArgumentException("seconds must be 0 or more, was " + seconds);
-    }
-    if (threads < 1) {
-      throw new IllegalArgumentException("threads must be at least 1, was " + threads);
-    }
+    Check.argument(
+        seconds >= 0 && !Double.isInfinite(seconds), "seconds must be 0 or more, was %s", seconds);
+    Check.argument(threads >= 1, "threads must be at least 1, was %s", threads);
     BaselineRunner runner = new BaselineRunner(assembly, updatesPerLearner, seconds, progress);
     runner.runOn(Math.min(threads, runner.scores.length));
     return new Baselines(
@@ -79,13 +77,11 @@ public final class BaselineRunner {
 
   private static void requireUpdates(RunAssembly assembly, long[] updates) {
     int learners = assembly.description().learners();
-    if (updates.length != learners) {
-      throw new IllegalArgumentException(
-          "numbers of updates are given for "
-              + updates.length
-              + " learners, the run has "
-              + learners);
-    }
+    Check.argument(
+        updates.length == learners,
+        "numbers of updates are given for %s learners, the run has %s",
+        updates.length,
+        learners);
     for (int id = 0; id < learners; id++) {
       if (updates[id] < 0) {
         throw new IllegalArgumentException(

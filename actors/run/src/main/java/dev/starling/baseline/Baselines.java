@@ -1,5 +1,6 @@
 package dev.starling.baseline;
 
+import dev.starling.check.Check;
 import java.util.List;
 import java.util.Objects;
 
@@ -21,8 +22,6 @@ public record Baselines(BaselineScore centralised, List<BaselineScore> isolated,
   public Baselines {
     Objects.requireNonNull(centralised, "centralised");
     isolated = List.copyOf(isolated);
-    if (isolated.isEmpty()) {
-      throw new IllegalArgumentException("a run has at least one learner, so one isolated score");
-    }
+    Check.argument(!isolated.isEmpty(), "a run has at least one learner, so one isolated score");
   }
 }

@@ -1,5 +1,6 @@
 package dev.starling.config;
 
+import dev.starling.check.Check;
 import dev.starling.data.table.format.TextTable;
 import dev.starling.run.ChurnEvent;
 import java.nio.file.Files;
@@ -57,9 +58,7 @@ final class ChurnTrace {
    * @throws IllegalArgumentException with the file and line of an invalid event
    */
   static List<ChurnEvent> ofFile(Path file, int learners) {
-    if (!Files.isRegularFile(file)) {
-      throw new IllegalArgumentException("there is no file " + file);
-    }
+    Check.argument(Files.isRegularFile(file), "there is no file %s", file);
     List<ChurnEvent> events = new ArrayList<>();
     List<TextTable.Line> lines = TextTable.read(file);
     boolean hasNames =
@@ -86,10 +85,9 @@ final class ChurnTrace {
 
   private static void addPart(String part, int learners, List<ChurnEvent> events) {
     String[] words = part.split("\\s+", -1);
-    if (words.length != FIELDS) {
-      throw new IllegalArgumentException(
-          "must be TIME EVENT LEARNERS, such as 40s join 32-63 or 40s speed:0.5 0-7,12");
-    }
+    Check.argument(
+        words.length == FIELDS,
+        "must be TIME EVENT LEARNERS, such as 40s join 32-63 or 40s speed:0.5 0-7,12");
     double seconds = seconds(words[0]);
     BitSet named = LearnerRanges.parse(words[2], learners);
     named.stream().forEach(learner -> events.add(event(seconds, learner, words[1])));
@@ -108,10 +106,7 @@ final class ChurnTrace {
 
   private static double seconds(String word) {
     Matcher time = TIME.matcher(word);
-    if (!time.matches()) {
-      throw new IllegalArgumentException(
-          "a time needs a unit, such as 40s or 500ms, was '" + word + "'");
-    }
+    Check.argument(time.matches(), "a time needs a unit, such as 40s or 500ms, was '%s'", word);
     double number = Double.parseDouble(time.group(1));
     return switch (time.group(2)) {
       case "ms" -> number / 1e3;

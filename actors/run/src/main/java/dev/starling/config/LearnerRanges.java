@@ -1,5 +1,6 @@
 package dev.starling.config;
 
+import dev.starling.check.Check;
 import java.util.BitSet;
 import java.util.regex.Pattern;
 
@@ -16,18 +17,13 @@ public final class LearnerRanges {
    * @throws IllegalArgumentException if an id is out of range, or the text is empty or malformed
    */
   public static BitSet parse(String text, int learners) {
-    if (!RANGES.matcher(text).matches()) {
-      throw new IllegalArgumentException("list learners like 0-7,12, was '" + text + "'");
-    }
+    Check.argument(RANGES.matcher(text).matches(), "list learners like 0-7,12, was '%s'", text);
     BitSet named = new BitSet(learners);
     for (String range : text.split(",", -1)) {
       String[] ends = range.split("-", 2);
       int first = learner(ends[0], learners);
       int last = learner(ends[ends.length - 1], learners);
-      if (last < first) {
-        throw new IllegalArgumentException(
-            "a range of learners must be ascending, was '" + range + "'");
-      }
+      Check.argument(last >= first, "a range of learners must be ascending, was '%s'", range);
       named.set(first, last + 1);
     }
     return named;

@@ -213,12 +213,8 @@ final class SettingLayers {
       }
     } else if (Keys.find(key).isEmpty() && !AlgorithmKeys.isSetting(key)) {
       throw new RunConfigException(
-          place
-              + "unknown key "
-              + key
-              + "; did you mean "
-              + NearestName.mostSimilar(key, Keys.names())
-              + "?");
+          "%sunknown key %s; did you mean %s?"
+              .formatted(place, key, NearestName.mostSimilar(key, Keys.names())));
     } else if (branches || value.valueType() == ConfigValueType.NULL) {
       throw new RunConfigException(
           place + key + " needs a value, such as " + Settings.exampleOf(key));

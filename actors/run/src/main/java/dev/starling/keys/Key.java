@@ -2,6 +2,7 @@ package dev.starling.keys;
 
 import dev.starling.algorithm.Interval;
 import dev.starling.algorithm.Setting;
+import dev.starling.check.Check;
 import java.util.List;
 import java.util.Optional;
 
@@ -206,10 +207,8 @@ public final class Key<T> {
     if (value instanceof Number number) {
       requireInRange(number.doubleValue());
     } else if (value instanceof List<?> numbers) {
-      if (numbers.isEmpty()) {
-        throw new IllegalArgumentException(
-            name + " must list at least one number, such as " + example);
-      }
+      Check.argument(
+          !numbers.isEmpty(), "%s must list at least one number, such as %s", name, example);
       numbers.forEach(number -> requireInRange((Double) number));
     } else if (type == Type.CHOICE && !choices.contains(value)) {
       throw new IllegalArgumentException(name + " must be " + domain() + ", was '" + value + "'");

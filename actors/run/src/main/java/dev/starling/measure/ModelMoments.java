@@ -1,5 +1,7 @@
 package dev.starling.measure;
 
+import dev.starling.check.Check;
+
 /**
  * Mean and spread of a set of models, in a form that merges exactly over lanes and nodes. The merge
  * is the pairwise update of Chan, Golub and LeVeque (1979); unlike sums of squares, it does not
@@ -15,9 +17,7 @@ public record ModelMoments(int models, double[] mean, double variance) {
   public static final ModelMoments NONE = new ModelMoments(0, new double[0], 0);
 
   public ModelMoments {
-    if (models < 0) {
-      throw new IllegalArgumentException("models must be at least 0, was " + models);
-    }
+    Check.argument(models >= 0, "models must be at least 0, was %s", models);
   }
 
   /** Returns the moments of the union of two disjoint sets of models of the same run. */

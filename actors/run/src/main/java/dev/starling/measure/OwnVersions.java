@@ -1,5 +1,7 @@
 package dev.starling.measure;
 
+import dev.starling.check.Check;
+
 /**
  * The own versions of one node's tracked learners at some grid rows. Other nodes need them to
  * compute their learners' staleness about these origins. Immutable by convention: the arrays are
@@ -17,15 +19,12 @@ public record OwnVersions(long[] rows, int[] learners, long[] versions) {
 
   /** Rejects a {@code versions} array whose length is not rows × learners. */
   public OwnVersions {
-    if ((long) rows.length * learners.length != versions.length) {
-      throw new IllegalArgumentException(
-          versions.length
-              + " versions for "
-              + rows.length
-              + " rows of "
-              + learners.length
-              + " learners");
-    }
+    Check.argument(
+        (long) rows.length * learners.length == versions.length,
+        "%s versions for %s rows of %s learners",
+        versions.length,
+        rows.length,
+        learners.length);
   }
 
   public boolean isEmpty() {

@@ -1,5 +1,6 @@
 package dev.starling.measure;
 
+import dev.starling.check.Check;
 import dev.starling.version.Origins;
 import dev.starling.version.VersionVector;
 import java.util.ArrayList;
@@ -68,9 +69,7 @@ public final class StalenessGrid {
       throw new IllegalArgumentException(
           "origins of " + origins.learners() + " learners for a grid of " + learners);
     }
-    if (intervalNs < 1) {
-      throw new IllegalArgumentException("interval must be at least 1 ns, was " + intervalNs);
-    }
+    Check.argument(intervalNs >= 1, "interval must be at least 1 ns, was %s", intervalNs);
     this.origins = origins;
     this.intervalNs = intervalNs;
     this.startNs = startNs;

@@ -1,6 +1,7 @@
 package dev.starling.metrics;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
+import dev.starling.check.Check;
 import dev.starling.platform.Platform;
 import dev.starling.saved.IoErrors;
 import java.io.IOException;
@@ -130,9 +131,7 @@ public final class MetricsCsv implements AutoCloseable {
   /** Parses the text of a file, as {@link #read} does. */
   public static List<MetricsRow> parse(Path file, String text) {
     List<String> lines = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
-    if (lines.isEmpty()) {
-      throw new IllegalArgumentException(file + " is empty: it has no header line");
-    }
+    Check.argument(!lines.isEmpty(), "%s is empty: it has no header line", file);
     List<String> titles = List.of(lines.get(0).split(",", -1));
     requireColumn(file, titles, MetricsColumn.SECONDS);
     requireColumn(file, titles, MetricsColumn.UPDATES_MEAN);

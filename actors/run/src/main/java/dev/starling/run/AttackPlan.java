@@ -50,11 +50,9 @@ final class AttackPlan {
     Matcher named = PART.matcher(part);
     if (!named.matches()) {
       throw new IllegalArgumentException(
-          KEY
-              + " must be an attack and its learners, such as sign-flip 3 or alie:1.5 0-1,7;"
-              + " separate several with semicolons; was '"
-              + part
-              + "'");
+          ("%s must be an attack and its learners, such as sign-flip 3 or alie:1.5 0-1,7;"
+                  + " separate several with semicolons; was '%s'")
+              .formatted(KEY, part));
     }
     Attacks.parse(named.group(1), 1, 0).close();
     return new Band(named.group(1), LinkSelection.parse(KEY, named.group(2) + ">*"));

@@ -15,9 +15,7 @@ public record ChurnEvent(double seconds, int learner, Kind kind, double speed) {
     Check.within("the time of an event", seconds, 0, Keys.MAX_RUN_SECONDS);
     Check.above("the speed of a learner", speed, 0);
     Check.atLeast("the number of a learner", learner, 0);
-    if (kind == null) {
-      throw new IllegalArgumentException("an event must be one of join, leave, crash and speed");
-    }
+    Check.argument(kind != null, "an event must be one of join, leave, crash and speed");
   }
 
   /** Returns a join, leave or crash event. */

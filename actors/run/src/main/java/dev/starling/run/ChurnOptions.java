@@ -1,5 +1,6 @@
 package dev.starling.run;
 
+import dev.starling.check.Check;
 import dev.starling.keys.Keys;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -34,13 +35,11 @@ public record ChurnOptions(
     Keys.CHURN_MEAN_DOWN.require(meanDownSeconds);
     Keys.CHURN_DETECTION.require(detectionSeconds);
     Keys.CHURN_CHECKPOINT.require(checkpointSeconds);
-    if (meanUpSeconds > 0 != meanDownSeconds > 0) {
-      throw new IllegalArgumentException(
-          "churn.mean-up and churn.mean-down must both be above 0 s, or both be 0, were "
-              + meanUpSeconds
-              + " and "
-              + meanDownSeconds);
-    }
+    Check.argument(
+        meanUpSeconds > 0 == meanDownSeconds > 0,
+        "churn.mean-up and churn.mean-down must both be above 0 s, or both be 0, were %s and %s",
+        meanUpSeconds,
+        meanDownSeconds);
   }
 
   /** Returns options with only the given scheduled events. */

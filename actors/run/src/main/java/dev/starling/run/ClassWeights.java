@@ -1,5 +1,6 @@
 package dev.starling.run;
 
+import dev.starling.check.Check;
 import dev.starling.data.DataSet;
 import java.util.Arrays;
 import java.util.List;
@@ -22,10 +23,8 @@ final class ClassWeights {
     if (!run.data().areClassesBalanced()) {
       return null;
     }
-    if (samples.classes() == 0) {
-      throw new IllegalArgumentException(
-          "data.class-weights = balanced, but the task is regression");
-    }
+    Check.argument(
+        samples.classes() != 0, "data.class-weights = balanced, but the task is regression");
     if (run.model().startsWith("class:")) {
       throw new IllegalArgumentException(
           "data.class-weights = balanced applies only to built-in models; a custom model must weight its samples with Batch.weight");

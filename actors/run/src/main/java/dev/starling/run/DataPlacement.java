@@ -1,5 +1,6 @@
 package dev.starling.run;
 
+import dev.starling.check.Check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,15 +58,12 @@ public record DataPlacement(boolean isLocal, List<Share> shares) {
    */
   public static DataPlacement divide(int learners, SortedMap<String, Integer> samples) {
     int nodes = samples.size();
-    if (learners < nodes) {
-      throw new IllegalArgumentException(
-          nodes
-              + " nodes have data of their own, and run.learners is "
-              + learners
-              + ": it must be at least "
-              + nodes
-              + ", one for each node");
-    }
+    Check.argument(
+        learners >= nodes,
+        "%s nodes have data of their own, and run.learners is %s: it must be at least %s, one for each node",
+        nodes,
+        learners,
+        nodes);
     List<Share> shares = new ArrayList<>();
     int first = 0;
     for (String node : samples.keySet()) {
@@ -80,14 +78,9 @@ public record DataPlacement(boolean isLocal, List<Share> shares) {
   private static void requireEnough(String node, int samples, int learners) {
     if (samples < learners) {
       throw new IllegalArgumentException(
-          "node "
-              + node
-              + " would host "
-              + learners
-              + " learners, and its data have "
-              + samples
-              + (samples == 1 ? " sample" : " samples")
-              + ": each learner needs at least one, so run.learners must be lower");
+          ("node %s would host %s learners, and its data have %s%s: each learner needs at"
+                  + " least one, so run.learners must be lower")
+              .formatted(node, learners, samples, samples == 1 ? " sample" : " samples"));
     }
   }
 

@@ -97,11 +97,8 @@ public record Latency(Kind kind, double baseSeconds, double spread) {
 
   private static IllegalArgumentException refused(String key, String text, RuntimeException cause) {
     return new IllegalArgumentException(
-        key
-            + " must be none, fixed:SECONDS, uniform:LOW,HIGH, exponential:MEAN or"
-            + " lognormal:MEDIAN,SIGMA, was '"
-            + text
-            + "'",
+        "%s must be none, fixed:SECONDS, uniform:LOW,HIGH, exponential:MEAN or lognormal:MEDIAN,SIGMA, was '%s'"
+            .formatted(key, text),
         cause);
   }
 

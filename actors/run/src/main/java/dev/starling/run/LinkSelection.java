@@ -95,11 +95,9 @@ public final class LinkSelection {
 
   private static IllegalArgumentException refused(String key, String part) {
     return new IllegalArgumentException(
-        key
-            + " must be SOURCES>TARGETS, each * or ascending ranges of learners, such as"
-            + " 0-7,12>*; separate several with semicolons; was '"
-            + part
-            + "'");
+        ("%s must be SOURCES>TARGETS, each * or ascending ranges of learners, such as"
+                + " 0-7,12>*; separate several with semicolons; was '%s'")
+            .formatted(key, part));
   }
 
   /** All links from a set of sources to a set of targets. */

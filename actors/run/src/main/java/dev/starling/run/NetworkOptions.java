@@ -1,5 +1,6 @@
 package dev.starling.run;
 
+import dev.starling.check.Check;
 import dev.starling.keys.Keys;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -39,9 +40,7 @@ public record NetworkOptions(
 
   public NetworkOptions {
     Keys.NETWORK_FRAME.require(frameParameters);
-    if (latency == null) {
-      throw new IllegalArgumentException("network.latency must be given");
-    }
+    Check.argument(latency != null, "network.latency must be given");
     Keys.NETWORK_BANDWIDTH.require(bytesPerSecond);
     bandwidthFactors = List.copyOf(bandwidthFactors);
     Keys.NETWORK_BANDWIDTH_FACTORS.require(bandwidthFactors);

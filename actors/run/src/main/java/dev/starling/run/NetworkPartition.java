@@ -20,10 +20,8 @@ public record NetworkPartition(double fromSeconds, double untilSeconds, BitSet i
     }
     if (untilSeconds <= fromSeconds) {
       throw new IllegalArgumentException(
-          "network.partition.until must be later than "
-              + fromSeconds
-              + " s, at which it begins, was "
-              + untilSeconds);
+          "network.partition.until must be later than %s s, at which it begins, was %s"
+              .formatted(fromSeconds, untilSeconds));
     }
     inside = (BitSet) inside.clone();
   }

@@ -1,5 +1,6 @@
 package dev.starling.run;
 
+import dev.starling.check.Check;
 import java.util.List;
 
 /** Rejects settings that are incompatible with pipeline stages. Stateless. */
@@ -68,8 +69,6 @@ final class StageRules {
   }
 
   private static void require(boolean isGiven, int stages, String what) {
-    if (!isGiven) {
-      throw new IllegalArgumentException("run.stages = %d needs %s".formatted(stages, what));
-    }
+    Check.argument(isGiven, "run.stages = %d needs %s", stages, what);
   }
 }

@@ -1,6 +1,7 @@
 package dev.starling.summary;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.starling.check.Check;
 import dev.starling.data.SourceSpec;
 import java.util.Objects;
 
@@ -55,8 +56,6 @@ public record RunIdentity(
   }
 
   private static void require(boolean holds, String key, Object value, String right) {
-    if (!holds) {
-      throw new IllegalArgumentException("run." + key + " is " + value + ", must be " + right);
-    }
+    Check.argument(holds, "run.%s is %s, must be %s", key, value, right);
   }
 }

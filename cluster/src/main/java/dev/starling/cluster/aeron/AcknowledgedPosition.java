@@ -31,8 +31,7 @@ final class AcknowledgedPosition extends UnicastFlowControl {
     if (id == CountersReader.NULL_COUNTER_ID) {
       throw new DataPlaneException(
           "the media driver was started by another build of Starling: stop that build's nodes on"
-              + " this machine, or give this node another aeron.directory",
-          null);
+              + " this machine, or give this node another aeron.directory");
     }
     return () -> counters.getCounterValue(id);
   }

@@ -102,8 +102,7 @@ public final class ClusterLogs {
             node.node(),
             node.availableBytes() >> 20,
             cluster.size(),
-            TransportBudget.ceilMib(node.availableBytes() + missingBytes)),
-        null);
+            TransportBudget.ceilMib(node.availableBytes() + missingBytes)));
   }
 
   private static long logs(List<Route> senders, List<Route> receivers, LogLayout layout) {

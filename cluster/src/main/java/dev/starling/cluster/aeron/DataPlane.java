@@ -121,7 +121,7 @@ public final class DataPlane implements AutoCloseable {
     }
     if (!driver.isReplaceable() && !route.isSameNode(local)) {
       throw new DataPlaneException(
-          "a node with an embedded media driver cannot reach another node: " + route.node(), null);
+          "a node with an embedded media driver cannot reach another node: " + route.node());
     }
     boolean isOpened = !outages.isOpen() && open(routes.indexFor(route), route, cluster);
     int node = routes.add(route);

@@ -9,6 +9,10 @@ public final class DataPlaneException extends RuntimeException {
   /** The JVM's error text for an access to a memory-mapped file that has no storage behind it. */
   private static final String NO_MEMORY_BEHIND = "unsafe memory access";
 
+  public DataPlaneException(String message) {
+    super(message);
+  }
+
   public DataPlaneException(String message, Throwable cause) {
     super(message, cause);
   }

@@ -101,8 +101,7 @@ final class DriverDirectory {
           "the media driver's directory "
               + parent
               + " does not exist: create it, or set aeron.directory to an existing"
-              + " directory",
-          null);
+              + " directory");
     }
   }
 

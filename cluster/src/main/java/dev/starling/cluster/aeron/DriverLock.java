@@ -55,11 +55,10 @@ final class DriverLock implements AutoCloseable {
             "another process has held "
                 + file
                 + " for a minute, which blocks the start of a media driver: stop that"
-                + " process",
-            null);
+                + " process");
       }
       if (Thread.currentThread().isInterrupted()) {
-        throw new DataPlaneException("the wait for " + file + " was interrupted", null);
+        throw new DataPlaneException("the wait for " + file + " was interrupted");
       }
       idle.idle();
     }

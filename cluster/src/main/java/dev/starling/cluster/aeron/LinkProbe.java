@@ -102,7 +102,7 @@ public final class LinkProbe implements AutoCloseable {
   /** Connects to a node's running media driver, which owns the data ports of {@code node}. */
   public static LinkProbe onDriver(String directory, Route node, NanoClock clock) {
     if (!DriverLife.isAlive(Path.of(directory))) {
-      throw new DataPlaneException("the media driver in " + directory + " is not running", null);
+      throw new DataPlaneException("the media driver in " + directory + " is not running");
     }
     return new LinkProbe(null, directory, node, clock);
   }

@@ -1,5 +1,6 @@
 package dev.starling.cluster.aeron;
 
+import dev.starling.check.Check;
 import dev.starling.cluster.aeron.tcp.TcpTransport;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.EnumSet;
@@ -51,9 +52,7 @@ public record Route(
   private static final int MAX_PORT = 65_535;
 
   public Route {
-    if (host.isBlank()) {
-      throw new IllegalArgumentException("the route to " + node + " has no host");
-    }
+    Check.argument(!host.isBlank(), "the route to %s has no host", node);
     if (port < 0 || port > MAX_PORT) {
       throw new IllegalArgumentException(
           "the UDP port of " + node + " must lie in [0, 65535], was " + port);
@@ -68,13 +67,8 @@ public record Route(
       throw new IllegalArgumentException(
           "the stream base of " + node + " must lie in [1, 2^30), was " + streamBase);
     }
-    if (lanes < 1) {
-      throw new IllegalArgumentException("a node has at least 1 lane, not " + lanes);
-    }
-    if (use.lanes() > lanes) {
-      throw new IllegalArgumentException(
-          "a node with " + lanes + " lanes cannot use " + use.lanes());
-    }
+    Check.argument(lanes >= 1, "a node has at least 1 lane, not %s", lanes);
+    Check.argument(use.lanes() <= lanes, "a node with %s lanes cannot use %s", lanes, use.lanes());
   }
 
   /** Creates the route of a node that uses only UDP, until {@link #withTransport} allows more. */
@@ -216,15 +210,9 @@ public record Route(
   Set<LinkTransport> transportsFrom(Route sender) {
     if (!hasUdp()) {
       throw new DataPlaneException(
-          "node "
-              + node
-              + " at "
-              + host
-              + " cannot receive frames from other machines: give it a UDP port, or the"
-              + " host "
-              + sender.host
-              + " if it runs on this machine",
-          null);
+          ("node %s at %s cannot receive frames from other machines: give it a UDP port, or"
+                  + " the host %s if it runs on this machine")
+              .formatted(node, host, sender.host));
     }
     Set<LinkTransport> common = EnumSet.of(LinkTransport.TCP, LinkTransport.UDP);
     common.removeIf(each -> !transport.allows(each) || !sender.transport.allows(each));
@@ -235,8 +223,7 @@ public record Route(
                   node,
                   transport.name().toLowerCase(Locale.ROOT),
                   sender.node,
-                  sender.transport.name().toLowerCase(Locale.ROOT)),
-          null);
+                  sender.transport.name().toLowerCase(Locale.ROOT)));
     }
     return common;
   }

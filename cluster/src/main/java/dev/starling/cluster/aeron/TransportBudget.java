@@ -247,8 +247,7 @@ public record TransportBudget(long availableBytes) {
               availableBytes / MIB,
               lanes == 1 ? "1 lane needs" : lanes + " lanes need",
               ceilMib(minimumBytes(lanes)),
-              maxLanes == 0 ? "" : "set cluster.lanes to " + maxLanes + " or less, "),
-          null);
+              maxLanes == 0 ? "" : "set cluster.lanes to " + maxLanes + " or less, "));
     }
   }
 
@@ -273,8 +272,7 @@ public record TransportBudget(long availableBytes) {
               availableBytes / MIB,
               jvms,
               jvms * lanes,
-              ceilMib(bytes)),
-          null);
+              ceilMib(bytes)));
     }
   }
 

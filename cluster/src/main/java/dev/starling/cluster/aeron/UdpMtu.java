@@ -1,5 +1,6 @@
 package dev.starling.cluster.aeron;
 
+import dev.starling.check.Check;
 import io.aeron.logbuffer.FrameDescriptor;
 import java.io.IOException;
 import java.net.Inet6Address;
@@ -69,18 +70,14 @@ public final class UdpMtu {
 
   /** Validates an MTU that the user has set as {@code setting}. */
   public static int require(String setting, int bytes) {
-    if (bytes < MIN_BYTES || bytes > MAX_BYTES || bytes % FrameDescriptor.FRAME_ALIGNMENT != 0) {
-      throw new IllegalArgumentException(
-          setting
-              + " must be a multiple of "
-              + FrameDescriptor.FRAME_ALIGNMENT
-              + " in ["
-              + MIN_BYTES
-              + ", "
-              + MAX_BYTES
-              + "] bytes, was "
-              + bytes);
-    }
+    Check.argument(
+        bytes >= MIN_BYTES && bytes <= MAX_BYTES && bytes % FrameDescriptor.FRAME_ALIGNMENT == 0,
+        "%s must be a multiple of %s in [%s, %s] bytes, was %s",
+        setting,
+        FrameDescriptor.FRAME_ALIGNMENT,
+        MIN_BYTES,
+        MAX_BYTES,
+        bytes);
     return bytes;
   }
 }

@@ -21,7 +21,7 @@ public final class UdpPort {
     InetSocketAddress address = new InetSocketAddress(host, wanted);
     if (address.isUnresolved()) {
       throw new DataPlaneException(
-          "the host " + host + " is unknown: specify an address of this machine", null);
+          "the host " + host + " is unknown: specify an address of this machine");
     }
     try {
       return LocalPorts.probeUdp(address);
@@ -36,11 +36,8 @@ public final class UdpPort {
 
   static DataPlaneException taken(String host, int port, Exception cause) {
     return new DataPlaneException(
-        "UDP port "
-            + port
-            + " of "
-            + host
-            + " is in use: choose another cluster.data-port, or 0 for any free port",
+        "UDP port %s of %s is in use: choose another cluster.data-port, or 0 for any free port"
+            .formatted(port, host),
         cause);
   }
 }

@@ -1,6 +1,7 @@
 package dev.starling.cluster.churn;
 
 import dev.starling.actor.ControlMessage;
+import dev.starling.check.Check;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
@@ -19,13 +20,11 @@ public record UnlistedLosses(int[] learners, int[] incarnations, long[] handedOv
   static final UnlistedLosses NONE = of(List.of());
 
   public UnlistedLosses {
-    if (incarnations.length != learners.length) {
-      throw new IllegalArgumentException(
-          "each of "
-              + learners.length
-              + " unlisted losses needs an incarnation, but there are "
-              + incarnations.length);
-    }
+    Check.argument(
+        incarnations.length == learners.length,
+        "each of %s unlisted losses needs an incarnation, but there are %s",
+        learners.length,
+        incarnations.length);
   }
 
   static UnlistedLosses of(Collection<LearnerLoss> losses) {

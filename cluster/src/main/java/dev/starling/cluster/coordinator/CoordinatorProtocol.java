@@ -370,10 +370,8 @@ final class CoordinatorProtocol {
         reporter.tell(new ReporterMessage.Leave(false));
         if (lifecycle != null && !queue.first().orElseThrow().owner().equals(request.by())) {
           lifecycle.notice(
-              request.by()
-                  + " has asked node "
-                  + coordinator.membership().nameOf(address)
-                  + " to leave");
+              "%s has asked node %s to leave"
+                  .formatted(request.by(), coordinator.membership().nameOf(address)));
         }
       }
     }

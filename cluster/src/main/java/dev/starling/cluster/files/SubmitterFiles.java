@@ -121,8 +121,7 @@ public final class SubmitterFiles {
       FileSet set = new SharedData(path.toString());
       List<FileEntry> listed = node.list(set);
       if (listed.isEmpty()) {
-        throw new NodeException(
-            node.name() + ": " + path + " is not in its --data directory", null);
+        throw new NodeException(node.name() + ": " + path + " is not in its --data directory");
       }
       listed.forEach(file -> files.put(file, set));
     }

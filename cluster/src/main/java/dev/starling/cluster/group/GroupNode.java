@@ -226,8 +226,9 @@ public final class GroupNode implements AutoCloseable {
     return () ->
         joined.completeExceptionally(
             new NodeException(
-                problem + refusal.get().map(reason -> reason + "; otherwise ").orElse("") + advice,
-                null));
+                problem
+                    + refusal.get().map(reason -> reason + "; otherwise ").orElse("")
+                    + advice));
   }
 
   private Route openPlane(SharedDriver driver, int mtuBytes) {

@@ -1,5 +1,6 @@
 package dev.starling.cluster.group;
 
+import dev.starling.check.Check;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.aeron.TransportChoice;
@@ -97,8 +98,6 @@ public record GroupSettings(
   }
 
   private static void require(boolean holds, String rule, Object value) {
-    if (!holds) {
-      throw new IllegalArgumentException(rule + ", was " + value);
-    }
+    Check.argument(holds, "%s, was %s", rule, value);
   }
 }

@@ -139,8 +139,7 @@ public final class SharedFile implements AutoCloseable {
     if (bytes() + nodeBytes() > availableBytes) {
       throw new NodeException(
           "%s, but %d MiB are available: free some memory, or freeze some parameters"
-              .formatted(need, availableBytes / MIB),
-          null);
+              .formatted(need, availableBytes / MIB));
     }
     ByteBuffer zeros = ByteBuffer.allocateDirect(MIB);
     try {

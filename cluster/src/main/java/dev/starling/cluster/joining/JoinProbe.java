@@ -98,12 +98,8 @@ public final class JoinProbe {
     }
     if (first instanceof SocketTimeoutException) {
       throw new NodeException(
-          "no response from "
-              + node
-              + " within "
-              + timeoutMs / 1000.0
-              + " s: check the address and the firewalls (run starling doctor on that"
-              + " machine)",
+          "no response from %s within %s s: check the address and the firewalls (run starling doctor on that machine)"
+              .formatted(node, timeoutMs / 1000.0),
           first);
     }
     throw first;
@@ -165,7 +161,7 @@ public final class JoinProbe {
       X500Principal own = credential.endpoint().certificates().get(0).getSubjectX500Principal();
       throw credential instanceof Token && Token.isIssuerOf(theirs)
           ? new OtherTokenException(problem, own.equals(theirs.getSubjectX500Principal()))
-          : new NodeException(problem, null);
+          : new NodeException(problem);
     }
     credential.endpoint().requireNameInCommon(theirs, node);
   }
@@ -196,10 +192,8 @@ public final class JoinProbe {
           + " use a certificate with the role site; any other node needs the certificate's issuer"
           + " in its cluster.tls.authority";
     }
-    return "the node at "
-        + node
-        + " rejected this node's certificate ("
-        + fault.getMessage()
-        + "): its cluster.tls.authority must contain the issuer of this certificate";
+    return ("the node at %s rejected this node's certificate (%s): its cluster.tls.authority must"
+            + " contain the issuer of this certificate")
+        .formatted(node, fault.getMessage());
   }
 }

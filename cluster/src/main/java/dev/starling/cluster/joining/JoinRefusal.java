@@ -29,7 +29,7 @@ public final class JoinRefusal {
           shutdown
               .getShutdownReason()
               .flatMap(reason -> line(reason, seeds, own))
-              .ifPresent(line -> listener.accept(new NodeException(line, null)));
+              .ifPresent(line -> listener.accept(new NodeException(line)));
           return CompletableFuture.completedFuture(Done.getInstance());
         });
   }
@@ -37,11 +37,9 @@ public final class JoinRefusal {
   private static Optional<String> line(CoordinatedShutdown.Reason reason, String seeds, Build own) {
     if (reason == CoordinatedShutdown.incompatibleConfigurationDetectedReason()) {
       return Optional.of(
-          "the cluster at "
-              + seeds
-              + " refused this node, which is "
-              + own.text()
-              + ": its build or its akka.cluster settings differ; see the cluster's log for details");
+          ("the cluster at %s refused this node, which is %s: its build or its akka.cluster"
+                  + " settings differ; see the cluster's log for details")
+              .formatted(seeds, own.text()));
     }
     return reason == CoordinatedShutdown.clusterJoinUnsuccessfulReason()
         ? Optional.of(

@@ -61,11 +61,8 @@ public final class LanDiscovery implements AutoCloseable {
       return new LanDiscovery(cluster, JmDNS.create(InetAddress.getByName(host), name), clock);
     } catch (IOException fault) {
       throw new NodeException(
-          "cannot discover nodes on the network of "
-              + host
-              + " ("
-              + fault.getMessage()
-              + "): specify a node with --join instead",
+          "cannot discover nodes on the network of %s (%s): specify a node with --join instead"
+              .formatted(host, fault.getMessage()),
           fault);
     }
   }
@@ -90,8 +87,7 @@ public final class LanDiscovery implements AutoCloseable {
           "the network of "
               + node.host()
               + " does not support multicast (UDP port 5353): specify a node with --join"
-              + " instead",
-          null);
+              + " instead");
     }
   }
 

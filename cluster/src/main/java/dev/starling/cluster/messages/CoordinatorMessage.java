@@ -2,6 +2,7 @@ package dev.starling.cluster.messages;
 
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
+import dev.starling.check.Check;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.measure.LearnerUpdates;
 import dev.starling.measure.ConsensusMoments;
@@ -45,9 +46,7 @@ public interface CoordinatorMessage extends ControlMessage {
 
     /** Returns {@code name}, and refuses one that could lead out of the directory. */
     public static String requireName(String name) {
-      if (!name.matches("\\w[\\w.-]*")) {
-        throw new IllegalArgumentException("'" + name + "' is not the name of a run's file");
-      }
+      Check.argument(name.matches("\\w[\\w.-]*"), "'%s' is not the name of a run's file", name);
       return name;
     }
   }

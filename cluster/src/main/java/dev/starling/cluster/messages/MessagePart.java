@@ -1,5 +1,6 @@
 package dev.starling.cluster.messages;
 
+import dev.starling.check.Check;
 import dev.starling.kryo.StarlingKryoSerializer;
 
 /**
@@ -27,10 +28,8 @@ public record MessagePart(long message, int index, int count, byte[] bytes)
       throw new IllegalArgumentException(
           "there is no part " + index + " of " + count + ", of " + MAX_COUNT + " at most");
     }
-    if (bytes.length > MAX_BYTES) {
-      throw new IllegalArgumentException(
-          "a part has at most " + MAX_BYTES + " bytes, not " + bytes.length);
-    }
+    Check.argument(
+        bytes.length <= MAX_BYTES, "a part has at most %s bytes, not %s", MAX_BYTES, bytes.length);
   }
 
   boolean isLast() {

@@ -178,7 +178,7 @@ final class ClusterEntry {
       }
       String reason = round.describe(step);
       if (!wasListed && clock.nanoTime() - startNs > OWN_NAME_TIMEOUT_NS) {
-        throw new NodeException("found no cluster to join: " + reason, null);
+        throw new NodeException("found no cluster to join: " + reason);
       }
       log(reason);
       // A member that is not listed may be all that is left of the cluster.

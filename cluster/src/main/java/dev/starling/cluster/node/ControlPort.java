@@ -50,12 +50,9 @@ final class ControlPort {
 
   static NodeException taken(String host, int port, Throwable cause) {
     return new NodeException(
-        "port "
-            + port
-            + " of "
-            + host
-            + " is in use, possibly by another node on this machine: stop that process,"
-            + " choose another cluster.port, or use 0 for any free port",
+        ("port %s of %s is in use, possibly by another node on this machine: stop that"
+                + " process, choose another cluster.port, or use 0 for any free port")
+            .formatted(port, host),
         cause);
   }
 }

@@ -39,11 +39,8 @@ final class DataPort {
       } catch (DataPlaneException taken) {
         if (tries == SILENT_TRIES) {
           say.accept(
-              taken.getMessage()
-                  + "; waiting up to "
-                  + (MAX_TRIES - tries) * CHECK_MILLIS / 1000
-                  + " s more, because a media driver that is shutting down may still hold"
-                  + " it");
+              "%s; waiting up to %s s more, because a media driver that is shutting down may still hold it"
+                  .formatted(taken.getMessage(), (MAX_TRIES - tries) * CHECK_MILLIS / 1000));
         }
         pause.run();
       }

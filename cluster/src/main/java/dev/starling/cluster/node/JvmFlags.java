@@ -18,8 +18,7 @@ public final class JvmFlags {
     if (!open) {
       throw new NodeException(
           "this JVM lacks a flag that Aeron needs: start it with ops/bin/starling, or add "
-              + NEEDED,
-          null);
+              + NEEDED);
     }
   }
 }

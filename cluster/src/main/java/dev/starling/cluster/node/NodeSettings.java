@@ -2,6 +2,7 @@ package dev.starling.cluster.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.starling.check.Check;
 import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeName;
@@ -101,9 +102,8 @@ public record NodeSettings(
     }
     requirePort("cluster.port", port);
     requirePort("cluster.data-port", dataPort);
-    if (lanes < 1 || lanes > MAX_LANES) {
-      throw new IllegalArgumentException("cluster.lanes must lie in [1, 256], was " + lanes);
-    }
+    Check.argument(
+        lanes >= 1 && lanes <= MAX_LANES, "cluster.lanes must lie in [1, 256], was %s", lanes);
     data.ifPresent(NodeSettings::requireFolder);
     joins = List.copyOf(joins);
     tls = tls == null ? Token.ofUser() : tls;
@@ -165,23 +165,17 @@ public record NodeSettings(
 
   /** Throws an {@link IllegalArgumentException} unless {@code cluster} is a valid name. */
   public static void requireClusterName(String cluster) {
-    if (!cluster.matches(NAME)) {
-      throw new IllegalArgumentException(
-          "cluster.name must be letters, digits, - and _, and begin with a letter, was '"
-              + cluster
-              + "'");
-    }
+    Check.argument(
+        cluster.matches(NAME),
+        "cluster.name must be letters, digits, - and _, and begin with a letter, was '%s'",
+        cluster);
   }
 
   private static void requireFolder(Path data) {
-    if (!Files.isDirectory(data)) {
-      throw new IllegalArgumentException("--data " + data + " is not a directory");
-    }
+    Check.argument(Files.isDirectory(data), "--data %s is not a directory", data);
   }
 
   private static void requirePort(String key, int port) {
-    if (port < 0 || port > MAX_PORT) {
-      throw new IllegalArgumentException(key + " must lie in [0, 65535], was " + port);
-    }
+    Check.argument(port >= 0 && port <= MAX_PORT, "%s must lie in [0, 65535], was %s", key, port);
   }
 }

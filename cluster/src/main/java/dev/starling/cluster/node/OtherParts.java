@@ -133,7 +133,7 @@ final class OtherParts {
    */
   private ClusterClient connect(HostPort node) {
     if (PortAnswer.of(node) != PortAnswer.ACCEPTS) {
-      throw new NodeException("no node is listening at " + node, null);
+      throw new NodeException("no node is listening at " + node);
     }
     return ClusterClient.connect(
         settings.cluster(), node, ClientAddress.ANY, settings.tls(), settings.overrides());

@@ -133,7 +133,7 @@ public final class PeerProber implements AutoCloseable {
         .map(host -> new HostPort(host, address.port()))
         .min(SeedList.ORDER)
         .orElseThrow(
-            () -> new NodeException("unknown host " + address.host() + ": check its name", null));
+            () -> new NodeException("unknown host " + address.host() + ": check its name"));
   }
 
   /** Returns the TCP address to which peers connect back. */
@@ -246,8 +246,7 @@ public final class PeerProber implements AutoCloseable {
     Result result = await(peer.control(), answer);
     if (!result.refusal().isEmpty()) {
       throw new NodeException(
-          "node " + peer.route().node() + " did not test the data plane: " + result.refusal(),
-          null);
+          "node " + peer.route().node() + " did not test the data plane: " + result.refusal());
     }
     return result;
   }

@@ -107,7 +107,7 @@ public final class CertificateAuthority {
   public Instant sign(CertificateRequest request, Path file, Instant now, Duration validity) {
     Instant last = CertificateChain.expiry(certificate);
     if (!now.isBefore(last)) {
-      throw new NodeException("the authority expired at " + last + ": create a new one", null);
+      throw new NodeException("the authority expired at " + last + ": create a new one");
     }
     Instant expiry = now.plus(validity).isBefore(last) ? now.plus(validity) : last;
     X500Principal issuer = certificate.getSubjectX500Principal();

@@ -1,5 +1,6 @@
 package dev.starling.cluster.tls;
 
+import dev.starling.check.Check;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -17,13 +18,10 @@ public record Subject(String name, Role role) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
   public Subject {
-    if (!NAME.matcher(name).matches()) {
-      throw new IllegalArgumentException(
-          "a name must be 1 to 64 letters, digits, '.', '-' and '_', beginning with a letter or"
-              + " digit, was '"
-              + name
-              + "'");
-    }
+    Check.argument(
+        NAME.matcher(name).matches(),
+        "a name must be 1 to 64 letters, digits, '.', '-' and '_', beginning with a letter or digit, was '%s'",
+        name);
   }
 
   /** Returns the subject of a certificate; empty unless it has exactly one valid name and role. */

@@ -138,8 +138,7 @@ public final class TlsIdentity extends TlsEndpoint {
       throw new NodeException(
           ("the certificate of the node at %s is for %s, this node's for %s:"
                   + " all nodes need one name in common")
-              .formatted(node, theirs, ours),
-          null);
+              .formatted(node, theirs, ours));
     }
   }
 

@@ -55,8 +55,7 @@ public final class Token implements TlsCredential {
     String digits = text.strip();
     if (digits.length() != 2 * BYTES || !digits.chars().allMatch(HexFormat::isHexDigit)) {
       throw new NodeException(
-          source + " must hold a token of 32 hexadecimal digits, as 'starling token' prints it",
-          null);
+          source + " must hold a token of 32 hexadecimal digits, as 'starling token' prints it");
     }
     return new Token(HexFormat.of().parseHex(digits), source, TokenIdentity.SUBJECT);
   }
@@ -93,7 +92,7 @@ public final class Token implements TlsCredential {
     // In the working directory, other users might read a token, or put one of their own.
     if (!file.isAbsolute()) {
       throw new NodeException(
-          "this user has no home directory for a token: set XDG_CONFIG_HOME or " + VARIABLE, null);
+          "this user has no home directory for a token: set XDG_CONFIG_HOME or " + VARIABLE);
     }
     return file;
   }

@@ -1,5 +1,6 @@
 package dev.starling.api;
 
+import dev.starling.check.Check;
 import dev.starling.data.text.NumberText;
 import java.math.BigDecimal;
 import java.util.List;
@@ -20,9 +21,7 @@ final class ClassNames {
     boolean areNumbers = classes.stream().anyMatch(name -> plain(name) != null);
     for (int row = 0; row < classes.size(); row++) {
       String name = classes.get(row);
-      if (name == null || name.isBlank()) {
-        throw new IllegalArgumentException("sample " + row + " has no class");
-      }
+      Check.argument(name != null && !name.isBlank(), "sample %s has no class", row);
       if (!name.strip().equals(name)) {
         throw refused(row, name, "has leading or trailing whitespace");
       }

@@ -1,5 +1,6 @@
 package dev.starling.api;
 
+import dev.starling.check.Check;
 import dev.starling.data.SourceSpec;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -75,9 +76,7 @@ public abstract sealed class TrainingData {
       throw new IllegalArgumentException(
           "there are " + features.length + " rows of features and " + targets + " targets");
     }
-    if (features.length == 0) {
-      throw new IllegalArgumentException("there are no samples");
-    }
+    Check.argument(features.length != 0, "there are no samples");
     for (int sample = 0; sample < features.length; sample++) {
       requireRow(sample, features[sample], features[0].length);
     }

@@ -120,11 +120,10 @@ public record StalenessExperiment(
     if (topology.equals(COMPLETE)) {
       return;
     }
-    if (scheme == Scheme.OWN_MODEL) {
-      throw new IllegalArgumentException(
-          "scheme own-model only reaches direct neighbours, so it needs the complete graph, not "
-              + topology);
-    }
+    Check.argument(
+        scheme != Scheme.OWN_MODEL,
+        "scheme own-model only reaches direct neighbours, so it needs the complete graph, not %s",
+        topology);
     if (window.hasDerivedTimes() && !StalenessTheory.hasGraphTheory(scheme, gossip, hopDelay)) {
       throw new IllegalArgumentException(
           "on topology "
@@ -137,12 +136,8 @@ public record StalenessExperiment(
   private static void requireRoom(String what, long width, double rows) {
     if (width * rows > VersionMatrix.LARGEST) {
       throw new IllegalArgumentException(
-          what
-              + " with "
-              + width
-              + " counts each take more than "
-              + VersionMatrix.LARGEST
-              + " counts; track fewer origins");
+          "%s with %s counts each take more than %s counts; track fewer origins"
+              .formatted(what, width, VersionMatrix.LARGEST));
     }
   }
 }

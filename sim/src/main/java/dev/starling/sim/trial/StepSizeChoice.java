@@ -87,12 +87,9 @@ final class StepSizeChoice {
       double rate = Double.parseDouble(best);
       if (rate > start * MAX_RANGE || rate < start / MAX_RANGE) {
         throw new IllegalArgumentException(
-            "trial.step-sizes: found no best learning rate between "
-                + grid.get(0)
-                + " and "
-                + grid.get(grid.size() - 1)
-                + "; start from another rate, or check the run: "
-                + String.join("; ", plan.overrides()));
+            "trial.step-sizes: found no best learning rate between %s and %s; start from another rate, or check the run: %s"
+                .formatted(
+                    grid.get(0), grid.get(grid.size() - 1), String.join("; ", plan.overrides())));
       }
       String largest = grid.get(grid.size() - 1);
       boolean isLargestAsGood = Double.isFinite(lowest) && loss(plan.with(KEY + largest)) == lowest;

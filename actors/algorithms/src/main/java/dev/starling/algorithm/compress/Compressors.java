@@ -1,6 +1,7 @@
 package dev.starling.algorithm.compress;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.check.Check;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -64,10 +65,7 @@ public final class Compressors {
   }
 
   private static Compressor withoutNumber(String text, String number, Compressor found) {
-    if (number != null) {
-      throw new IllegalArgumentException(
-          "'%s' is no compression: sign and half take no number".formatted(text));
-    }
+    Check.argument(number == null, "'%s' is no compression: sign and half take no number", text);
     return found;
   }
 

@@ -11,6 +11,7 @@ import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.custom.Metric;
 import dev.starling.algorithm.robust.Attacks;
 import dev.starling.algorithm.robust.RobustRules;
+import dev.starling.check.Check;
 import dev.starling.topology.MixingRounds;
 import dev.starling.topology.Topology;
 import java.util.ArrayList;
@@ -389,9 +390,7 @@ public final class AlgorithmSpec {
   }
 
   private void requireFactory(Function<?, ?> factory, Timing expected) {
-    if (factory == null) {
-      throw new IllegalArgumentException(name + " is " + timing + " here, not " + expected);
-    }
+    Check.argument(factory != null, "%s is %s here, not %s", name, timing, expected);
   }
 
   /** Optional features of an algorithm. */

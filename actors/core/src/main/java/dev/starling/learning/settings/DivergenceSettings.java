@@ -1,5 +1,7 @@
 package dev.starling.learning.settings;
 
+import dev.starling.check.Check;
+
 /**
  * Thresholds above which a model counts as diverged, and the recovery policy. See {@code
  * DivergenceGuard}.
@@ -15,12 +17,8 @@ public record DivergenceSettings(double parameterBound, double lossBound, Recove
   public static final double DEFAULT_LOSS_BOUND = 1e15;
 
   public DivergenceSettings {
-    if (!(parameterBound > 0)) {
-      throw new IllegalArgumentException("parameter bound must be above 0: " + parameterBound);
-    }
-    if (!(lossBound > 0)) {
-      throw new IllegalArgumentException("loss bound must be above 0, was " + lossBound);
-    }
+    Check.argument(parameterBound > 0, "parameter bound must be above 0: %s", parameterBound);
+    Check.argument(lossBound > 0, "loss bound must be above 0, was %s", lossBound);
   }
 
   public static DivergenceSettings withDefaultBounds(Recovery recovery) {

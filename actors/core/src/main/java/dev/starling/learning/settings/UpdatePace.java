@@ -29,11 +29,8 @@ public record UpdatePace(double updateRate, long computeDelayNs) implements Upda
   void requireFeasible() {
     if (computeDelayNs * 1e-9 * updateRate >= 1) {
       throw new IllegalArgumentException(
-          "a compute delay of "
-              + computeDelayNs
-              + " ns leaves no time for "
-              + updateRate
-              + " updates per second");
+          "a compute delay of %s ns leaves no time for %s updates per second"
+              .formatted(computeDelayNs, updateRate));
     }
   }
 

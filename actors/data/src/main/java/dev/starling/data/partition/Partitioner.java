@@ -1,5 +1,6 @@
 package dev.starling.data.partition;
 
+import dev.starling.check.Check;
 import dev.starling.data.Clients;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
@@ -87,9 +88,7 @@ public record Partitioner(String spec, Strategy strategy, int copies) {
    * @throws DataException if there are more learners than samples
    */
   public Partitions partition(DataSet train, int first, int learners, long seed) {
-    if (learners < 1) {
-      throw new IllegalArgumentException("learners must be at least 1, was " + learners);
-    }
+    Check.argument(learners >= 1, "learners must be at least 1, was %s", learners);
     if (learners > train.size()) {
       throw new DataException(
           "%s learners exceed the %s samples of %s; each learner needs at least one"

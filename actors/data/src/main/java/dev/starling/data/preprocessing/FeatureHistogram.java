@@ -1,5 +1,6 @@
 package dev.starling.data.preprocessing;
 
+import dev.starling.check.Check;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
@@ -22,10 +23,8 @@ public record FeatureHistogram(float[] values, int[] counts) {
     for (int i = 0; isValid && i < values.length; i++) {
       isValid = Float.isFinite(values[i]) && counts[i] > 0 && (i == 0 || values[i] > values[i - 1]);
     }
-    if (!isValid) {
-      throw new IllegalArgumentException(
-          "a histogram needs finite, ascending values, each with a count above 0");
-    }
+    Check.argument(
+        isValid, "a histogram needs finite, ascending values, each with a count above 0");
   }
 
   /** Counts each distinct value, and leaves out NaN. */

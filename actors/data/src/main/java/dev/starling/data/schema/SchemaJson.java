@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.check.Check;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
@@ -194,10 +195,9 @@ public final class SchemaJson {
       throw new IllegalArgumentException(
           "format %d; this version reads formats 1 to %d".formatted(format, newest));
     }
-    if (!tree.path("features").isArray() || !tree.path("target").isObject()) {
-      throw new IllegalArgumentException(
-          "a list 'features' and an object 'target' are needed, as 'starling schema' writes them");
-    }
+    Check.argument(
+        tree.path("features").isArray() && tree.path("target").isObject(),
+        "a list 'features' and an object 'target' are needed, as 'starling schema' writes them");
     Map<String, Range> ranges = new HashMap<>();
     Set<String> names = new HashSet<>();
     List<FeatureColumn> columns = new ArrayList<>();
@@ -267,9 +267,7 @@ public final class SchemaJson {
           given.filling() != null
               ? given.filling()
               : scales.isEmpty() ? 0 : scales.get(0).scale().undo(0);
-      if (!Double.isFinite(filling)) {
-        throw new IllegalArgumentException("'filling' must be finite");
-      }
+      Check.argument(Double.isFinite(filling), "'filling' must be finite");
       return new ColumnEntry(
               name, given.words(), given.pooled(), null, given.time(), filling, scales)
           .column();

@@ -63,10 +63,8 @@ public final class UnusedData {
             .formatted(data.train().size(), isSample ? "sampled " : "");
     if (!unknown.isEmpty() && isSample) {
       notes.add(
-          CANNOT_USE
-              + "new categories, or missing values where it had none"
-              + affected
-              + Listing.of(unknown, MAX_LISTED));
+          "%snew categories, or missing values where it had none%s%s"
+              .formatted(CANNOT_USE, affected, Listing.of(unknown, MAX_LISTED)));
     } else if (!unknown.isEmpty()) {
       // The rows have lost the names of these categories, so the table is read again.
       DataSources.unknownCategories(source, data.schema())

@@ -1,5 +1,6 @@
 package dev.starling.learning.external;
 
+import dev.starling.check.Check;
 import dev.starling.params.TensorSpans;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -36,9 +37,7 @@ public record TensorLayout(List<Tensor> shared, List<Tensor> copied, List<Tensor
     copied = List.copyOf(copied);
     frozen = List.copyOf(frozen);
     double length = shared.stream().mapToDouble(Tensor::paddedLength).sum();
-    if (length == 0) {
-      throw new IllegalArgumentException("the model has no trainable parameters to share");
-    }
+    Check.argument(length != 0, "the model has no trainable parameters to share");
     length += copied.stream().mapToDouble(Tensor::paddedLength).sum();
     if (length > MAX_PARAMETERS) {
       throw new IllegalArgumentException(

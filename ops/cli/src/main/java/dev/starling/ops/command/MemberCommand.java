@@ -1,5 +1,6 @@
 package dev.starling.ops.command;
 
+import dev.starling.check.Check;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.TcpPort;
@@ -217,9 +218,7 @@ public final class MemberCommand extends BaseCommand implements Callable<Integer
   }
 
   private GroupSettings settings() {
-    if (!bits.matches(AUTO + "|8|16|32")) {
-      throw new IllegalArgumentException("bits must be auto, 8, 16 or 32, was " + bits);
-    }
+    Check.argument(bits.matches(AUTO + "|8|16|32"), "bits must be auto, 8, 16 or 32, was %s", bits);
     HostPort own = HostPort.parse(bind, GroupSettings.DEFAULT_PORT);
     return new GroupSettings(
         group,

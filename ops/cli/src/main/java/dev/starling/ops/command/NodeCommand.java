@@ -2,6 +2,7 @@ package dev.starling.ops.command;
 
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValueFactory;
+import dev.starling.check.Check;
 import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
@@ -294,13 +295,10 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
     if (discover == null) {
       return run(cluster, List.of());
     }
-    if (port == 0) {
-      throw new IllegalArgumentException("--discover needs a fixed --port to announce, not 0");
-    }
-    if (advertised().isPresent()) {
-      throw new IllegalArgumentException(
-          "--discover finds nodes on the local network only: with --advertise, use --join");
-    }
+    Check.argument(port != 0, "--discover needs a fixed --port to announce, not 0");
+    Check.argument(
+        advertised().isEmpty(),
+        "--discover finds nodes on the local network only: with --advertise, use --join");
     try (NearbyNodes nearby = NearbyNodes.find(discover, new HostPort(host(), port), console)) {
       return run(discover, nearby.seeds());
     }
@@ -416,12 +414,10 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
           site != null && tls.settings().or(() -> TlsSettings.in(site)).isEmpty();
       return isUncertified ? Keys.LOOPBACK_HOST : LocalAddress.towards(joins);
     }
-    if (!LocalAddress.canBind(bind)) {
-      throw new IllegalArgumentException(
-          "--bind "
-              + bind
-              + " is not an address of this machine: starling doctor lists its addresses");
-    }
+    Check.argument(
+        LocalAddress.canBind(bind),
+        "--bind %s is not an address of this machine: starling doctor lists its addresses",
+        bind);
     return bind;
   }
 
@@ -543,11 +539,8 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
     Optional<String> certified = credentials.name();
     if (name != null && !certified.orElse(name).equals(name)) {
       throw new IllegalArgumentException(
-          "--name is "
-              + name
-              + ", but the site's certificate names "
-              + certified.get()
-              + ": remove --name");
+          "--name is %s, but the site's certificate names %s: remove --name"
+              .formatted(name, certified.get()));
     }
     String directory = String.valueOf(site.toAbsolutePath().normalize().getFileName());
     return certified.orElse(name == null ? directory.replaceAll("[^\\w.-]", "-") : name);

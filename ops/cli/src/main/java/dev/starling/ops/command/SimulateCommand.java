@@ -1,5 +1,6 @@
 package dev.starling.ops.command;
 
+import dev.starling.check.Check;
 import dev.starling.config.RunCommand;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.training.Trainer;
@@ -42,11 +43,9 @@ public final class SimulateCommand extends TrainingCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (options.isResume()) {
-      throw new IllegalArgumentException(
-          "--resume does not apply to starling simulate; to repeat a simulated run, use"
-              + " starling replay");
-    }
+    Check.argument(
+        !options.isResume(),
+        "--resume does not apply to starling simulate; to repeat a simulated run, use starling replay");
     TrainRequest request = options.request(console, RunCommand.SIMULATE);
     VirtualOptions virtual = VirtualOptionsReader.read(request.config().virtual(), request.run());
     Trainer trainer = new VirtualTrainer(request, virtual, console, interruption);

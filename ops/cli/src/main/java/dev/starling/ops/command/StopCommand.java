@@ -100,10 +100,8 @@ public final class StopCommand extends BaseCommand implements Runnable {
 
   private IllegalArgumentException unknownRun() {
     return new IllegalArgumentException(
-        "run "
-            + runId
-            + " is neither in progress nor queued: see starling status "
-            + cluster.text());
+        "run %s is neither in progress nor queued: see starling status %s"
+            .formatted(runId, cluster.text()));
   }
 
   private void requireOwn(QueuedRun run, ClusterClient client) {

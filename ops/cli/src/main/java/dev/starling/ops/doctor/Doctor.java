@@ -138,10 +138,8 @@ final class Doctor {
             "use a machine or a container with 2 or more")
         : Finding.ok(
             "processors",
-            processors.available()
-                + ": enough for "
-                + lanes(processors.available() - 1)
-                + " plus the rest of the system");
+            "%s: enough for %s plus the rest of the system"
+                .formatted(processors.available(), lanes(processors.available() - 1)));
   }
 
   private static String lanes(int count) {

@@ -2,6 +2,7 @@ package dev.starling.ops.options;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.starling.check.Check;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.ops.terminal.ShellWord;
 import java.nio.file.Path;
@@ -51,11 +52,9 @@ public final class TlsOptions {
             requireNonNullElse(certificate, defaults.certificate()),
             requireNonNullElse(authority, defaults.authority()));
       }
-      if (key == null || certificate == null || authority == null) {
-        throw new IllegalArgumentException(
-            "--tls-key, --tls-certificate and --tls-authority must be given together, or --tls DIR"
-                + " in their place");
-      }
+      Check.argument(
+          key != null && certificate != null && authority != null,
+          "--tls-key, --tls-certificate and --tls-authority must be given together, or --tls DIR in their place");
       return new TlsSettings(key, certificate, authority);
     }
 

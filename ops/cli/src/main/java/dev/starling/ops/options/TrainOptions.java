@@ -259,10 +259,8 @@ public final class TrainOptions {
         .ifPresent(
             option -> {
               throw new IllegalArgumentException(
-                  option
-                      + " cannot be combined with --resume: the run continues with the"
-                      + " settings in "
-                      + begun.directory().config());
+                  "%s cannot be combined with --resume: the run continues with the settings in %s"
+                      .formatted(option, begun.directory().config()));
             });
     return request(begun.config(), begun.run(), begun.directory().root(), begun);
   }

@@ -77,10 +77,8 @@ record BaselineVerdict(Outcome outcome, String headline, String detail) {
     }
 
     String ofWorst() {
-      return "The worst learner's test "
-          + (areAccuracies ? "accuracy" : "loss")
-          + " is "
-          + text(worst);
+      return "The worst learner's test %s is %s"
+          .formatted(areAccuracies ? "accuracy" : "loss", text(worst));
     }
   }
 

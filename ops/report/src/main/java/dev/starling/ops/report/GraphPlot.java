@@ -1,5 +1,6 @@
 package dev.starling.ops.report;
 
+import dev.starling.check.Check;
 import dev.starling.topology.MixingRounds;
 import dev.starling.topology.Topology;
 import java.awt.Graphics2D;
@@ -26,10 +27,8 @@ public final class GraphPlot {
    */
   public static Plot of(Topology topology, String name, int columns) {
     int size = topology.size();
-    if (size > MOST_LEARNERS) {
-      throw new IllegalArgumentException(
-          "a plot shows at most " + MOST_LEARNERS + " learners, not " + size);
-    }
+    Check.argument(
+        size <= MOST_LEARNERS, "a plot shows at most %s learners, not %s", MOST_LEARNERS, size);
     MixingRounds rounds = topology.rounds();
     int shown = rounds.period() == 0 ? DRAWN_ROUNDS : Math.min(MOST_ROUNDS, rounds.period());
     String title =

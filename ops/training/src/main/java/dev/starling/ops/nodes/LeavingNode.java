@@ -79,11 +79,8 @@ public record LeavingNode(NodeStatus node, ClusterClient others, NanoClock clock
     if (gone.live() == gone.learners()) {
       return gone.learners() == 0
           ? "; its learners had already been handed over"
-          : "; its "
-              + all
-              + " "
-              + (gone.learners() == 1 ? "continues" : "continue")
-              + " on other nodes";
+          : "; its %s %s on other nodes"
+              .formatted(all, gone.learners() == 1 ? "continues" : "continue");
     }
     return "; of its %s %d have resumed on other nodes so far".formatted(all, gone.live());
   }

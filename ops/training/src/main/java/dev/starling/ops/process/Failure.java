@@ -32,10 +32,8 @@ public record Failure(ExitCode code, String line) {
       return new Failure(
           ExitCode.ENVIRONMENT,
           oneLine(
-              "native code does not load ("
-                  + unloaded.getMessage()
-                  + "): "
-                  + NativeCache.read().remedy()));
+              "native code does not load (%s): %s"
+                  .formatted(unloaded.getMessage(), NativeCache.read().remedy())));
     }
     if (fault instanceof LinkageError) {
       return new Failure(

@@ -44,11 +44,8 @@ public record NativeCache(String directory, boolean isNoexec, long freeBytes) {
       return "%s, which has %d MiB free and needs up to %d MiB: free some, or %s"
           .formatted(unpacked, freeBytes >> 20, NEEDED_MIB, move);
     }
-    return unpacked
-        + " and need "
-        + requirements(Platform.current(), System.getProperty("os.arch"))
-        + "; if programs may not run from there, "
-        + move;
+    return "%s and need %s; if programs may not run from there, %s"
+        .formatted(unpacked, requirements(Platform.current(), System.getProperty("os.arch")), move);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.starling.ops.results;
 
+import dev.starling.check.Check;
 import dev.starling.data.Target;
 import dev.starling.ops.predict.ColumnImportances;
 import dev.starling.summary.ClassScore;
@@ -34,9 +35,7 @@ public record ModelReport(
     Objects.requireNonNull(rowsName, "rowsName");
     scores = List.copyOf(scores);
     notes = List.copyOf(notes);
-    if (scores.isEmpty()) {
-      throw new IllegalArgumentException("a model's report needs at least one score");
-    }
+    Check.argument(!scores.isEmpty(), "a model's report needs at least one score");
   }
 
   /** Returns a report that has only scores. */

@@ -366,10 +366,8 @@ public final class ProblemDetector {
         .when(hasMixedLittle() && (isPooledBetter() || !hasPooledBaseline()), this::tooLittleMixing)
         .when(
             bestUpdates().equals(Optional.of(0L)),
-            "training never beat the initial model: "
-                + rate()
-                + " is too high, or "
-                + cannotPredict(),
+            "training never beat the initial model: %s is too high, or %s"
+                .formatted(rate(), cannotPredict()),
             lower + CHECK_TARGET)
         .when(
             hasLossRisen() && hasImprovedOnWarmStart(),

@@ -1,5 +1,6 @@
 package dev.starling.ops.runs;
 
+import dev.starling.check.Check;
 import dev.starling.saved.IoErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,10 +77,7 @@ public final class RunStore {
     }
     List<Path> meant =
         runs.stream().filter(run -> !name.isEmpty() && isMeant.test(name(run))).toList();
-    if (meant.isEmpty()) {
-      throw new IllegalArgumentException(
-          "there is no run '%s' in %s (%s)".formatted(name, folder, hint));
-    }
+    Check.argument(!meant.isEmpty(), "there is no run '%s' in %s (%s)", name, folder, hint);
     if (meant.size() > 1) {
       throw new IllegalArgumentException(
           "'%s' matches %d runs: %s".formatted(name, meant.size(), names(meant)));

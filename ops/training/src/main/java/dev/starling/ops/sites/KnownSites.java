@@ -89,7 +89,7 @@ public final class KnownSites implements AutoCloseable {
     }
     if (found.isEmpty()) {
       throw new NodeException(
-          "no site answers: " + SitesText.fault(fresh.values().iterator().next()).text(), null);
+          "no site answers: " + SitesText.fault(fresh.values().iterator().next()).text());
     }
     byAddress.clear();
     withoutWrongAddresses(found.values(), fresh)

@@ -75,10 +75,8 @@ final class SiteGroup {
       } else if (sites.put(site.name(), site) != null) {
         throw new RunFailedException(
             SitesText.plain(
-                failure
-                    + ": two sites are called "
-                    + site.name()
-                    + ": each needs a name of its own"),
+                "%s: two sites are called %s: each needs a name of its own"
+                    .formatted(failure, site.name())),
             null);
       } else {
         faults.remove(site.name());

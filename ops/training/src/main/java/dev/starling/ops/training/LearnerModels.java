@@ -95,8 +95,7 @@ final class LearnerModels {
       throw new NodeException(
           "no replica of the model is complete: the nodes of learners "
               + uncollected
-              + " did not deliver their stages after training had ended",
-          null);
+              + " did not deliver their stages after training had ended");
     }
   }
 

@@ -174,11 +174,9 @@ final class LiveLine implements ProgressLine {
         achieved.clamped() == achieved.learners()
             ? ""
             : " " + achieved.clamped() + "/" + achieved.learners();
-    return ", limited"
-        + share
-        + " to "
-        + compact(achieved.rate())
-        + clause(": S≈%s", achieved.predictedStaleness(), 2);
+    return ", limited%s to %s%s"
+        .formatted(
+            share, compact(achieved.rate()), clause(": S≈%s", achieved.predictedStaleness(), 2));
   }
 
   private void noteBytes(RunProgress now) {

@@ -41,10 +41,8 @@ final class PlainLine implements ProgressLine {
     }
     if (now.learners() != learners) {
       parts.add(
-          NumberFormats.count(now.learners())
-              + " of "
-              + NumberFormats.learners(learners)
-              + " online");
+          "%s of %s online"
+              .formatted(NumberFormats.count(now.learners()), NumberFormats.learners(learners)));
     }
     backPressureNotice(now.achieved()).ifPresent(parts::add);
     parts.add(NumberFormats.count(timeLeft.updates(now)) + " updates each");

@@ -468,10 +468,8 @@ public final class TrainingRun {
               throw new Detached();
             }
             say(
-                "run "
-                    + run.id()
-                    + " continues if this terminal closes; reattach with: "
-                    + resumeCommand());
+                "run %s continues if this terminal closes; reattach with: %s"
+                    .formatted(run.id(), resumeCommand()));
           });
     }
     EarlierRun begun = request.begun();

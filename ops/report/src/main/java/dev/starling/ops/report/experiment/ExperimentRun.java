@@ -1,5 +1,6 @@
 package dev.starling.ops.report.experiment;
 
+import dev.starling.check.Check;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.report.Plot;
 import dev.starling.sim.experiment.Experiment;
@@ -44,9 +45,7 @@ public final class ExperimentRun {
   public static List<String> run(
       Experiment planned, Path directory, int jobs, String command, SweepListener listener)
       throws InterruptedException {
-    if (jobs < 1) {
-      throw new IllegalArgumentException("jobs must be at least 1, was " + jobs);
-    }
+    Check.argument(jobs >= 1, "jobs must be at least 1, was %s", jobs);
     try {
       Files.createDirectories(directory);
       SweepRows log = SweepRows.open(directory, planned, Versions.starling());
