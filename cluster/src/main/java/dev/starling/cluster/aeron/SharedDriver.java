@@ -1,6 +1,7 @@
 package dev.starling.cluster.aeron;
 
 import dev.starling.platform.Platform;
+import dev.starling.platform.ProcessProgress;
 import io.aeron.Aeron;
 import io.aeron.exceptions.TimeoutException;
 import java.io.File;
@@ -239,13 +240,16 @@ public final class SharedDriver extends NodeDriver {
     Path log = DriverDirectory.beside(directory, DriverDirectory.LOG_SUFFIX);
     Process process = launch(log, termBytes);
     long beganNs = clock.nanoTime();
+    ProcessProgress progress = new ProcessProgress(process.toHandle());
     IdleStrategy idle = new SleepingMillisIdleStrategy(POLL_MS);
     while (!DriverLife.isAlive(directory)) {
       if (!process.isAlive()) {
         throw new DataPlaneException(
             "the media driver could not start in " + directory + ": " + said(log), null);
       }
-      if (clock.nanoTime() - beganNs > MAX_START_NS) {
+      if (progress.hasAdvanced()) {
+        beganNs = clock.nanoTime();
+      } else if (clock.nanoTime() - beganNs > MAX_START_NS) {
         process.destroyForcibly();
         throw new DataPlaneException(
             "the media driver did not start in "

@@ -54,6 +54,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -98,6 +99,7 @@ public final class ClusterClient implements AutoCloseable {
   private volatile boolean waits = true;
   private volatile boolean releases = true;
   private volatile boolean isOnlyClient;
+  private volatile BooleanSupplier isWorthWaiting = () -> false;
 
   /** The latest coordinator of a run that this client follows; null before the first. */
   private volatile ActorRef<CoordinatorMessage> coordinator;
@@ -254,7 +256,7 @@ public final class ClusterClient implements AutoCloseable {
       onWait.run();
     }
     for (int tries = 1; !status.isOfCoordinator(); tries++) {
-      if (tries == MAX_STATUS_TRIES) {
+      if (tries % MAX_STATUS_TRIES == 0 && !isWorthWaiting()) {
         throw noCoordinator(where);
       }
       status = status();
@@ -275,7 +277,10 @@ public final class ClusterClient implements AutoCloseable {
     long deadlineNs = SystemNanoClock.INSTANCE.nanoTime() + timeout.toNanos();
     for (List<String> names = reachableNames(); names.size() < count; names = reachableNames()) {
       check.run();
-      if (SystemNanoClock.INSTANCE.nanoTime() - deadlineNs >= 0) {
+      boolean isLate = SystemNanoClock.INSTANCE.nanoTime() - deadlineNs >= 0;
+      if (isLate && isWorthWaiting()) {
+        deadlineNs += timeout.toNanos();
+      } else if (isLate) {
         throw new NodeException(
             "only %s of %s nodes (%s) reached the coordinator within %s s: see the logs of the others"
                 .formatted(names.size(), count, String.join(", ", names), timeout.toSeconds()),
@@ -311,9 +316,19 @@ public final class ClusterClient implements AutoCloseable {
     waits = false;
   }
 
-  /** Submits without an owner, so that nodes that serve only this client write no results. */
-  public void useAlone() {
+  /**
+   * Submits without an owner, so that nodes that serve only this client write no results.
+   *
+   * @param areWorking asked after each timeout whether the nodes are merely slow
+   */
+  public void useAlone(BooleanSupplier areWorking) {
     isOnlyClient = true;
+    isWorthWaiting = areWorking;
+  }
+
+  /** Returns whether a wait that has timed out should begin again; see {@link #useAlone}. */
+  public boolean isWorthWaiting() {
+    return isWorthWaiting.getAsBoolean();
   }
 
   /** Makes {@link #release} do nothing. */
@@ -578,6 +593,9 @@ public final class ClusterClient implements AutoCloseable {
                 }
               });
       await(answer, TIMEOUT.dividedBy(MAX_ASKED));
+    }
+    if ((!answer.isDone() || answer.isCompletedExceptionally()) && isWorthWaiting()) {
+      return ask(recipient, question);
     }
     answer.completeExceptionally(
         new TimeoutException("no response after " + MAX_ASKED + " attempts"));

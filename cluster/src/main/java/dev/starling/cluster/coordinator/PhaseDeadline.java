@@ -12,6 +12,7 @@ final class PhaseDeadline {
   private final RunState run;
   private final NanoClock clock;
   private long sinceNs;
+  private long missing;
 
   PhaseDeadline(RunState run, NanoClock clock) {
     this.run = run;
@@ -25,6 +26,11 @@ final class PhaseDeadline {
 
   /** While the clocks run, the deadline concerns the moves that delay the end. */
   boolean hasPassed() {
+    long before = missing;
+    missing = run.phase() == RunPhase.SEATING ? run.missing().count() : 0;
+    if (missing < before) {
+      restart();
+    }
     boolean isShort = run.phase() != RunPhase.PREPARING && run.phase() != RunPhase.ENDING;
     return clock.nanoTime() - sinceNs > (isShort ? SHORT : LONG).toNanos();
   }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -110,7 +111,7 @@ public final class BuildGreeter extends AbstractActor {
               + " (--cluster-name), it may be shutting down, or it may be bound to an"
               + " address other than "
               + node.host(),
-          null);
+          new TimeoutException());
     }
     requireFit(found, own);
     return found.node();

@@ -57,12 +57,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
 
 /** Starts a node's actors and brings it into its cluster. Used by one thread, once. */
 final class NodeStart {
-  private static final long MAX_START_SECONDS = 30;
   private static final int MAX_COORDINATOR_FAULTS = 3;
 
   private final NodeSettings settings;
@@ -152,8 +150,8 @@ final class NodeStart {
       NodeIdentity.serve(system, settings.joins());
     }
     BuildGreeter.start(system, Build.current());
-    coordinator.get(MAX_START_SECONDS, TimeUnit.SECONDS);
     system.getWhenTerminated().thenRun(() -> up.completeExceptionally(ended(system)));
+    CompletableFuture.anyOf(coordinator, up).get();
     settings.joins().forEach(membership::hearOf);
     new ClusterEntry(system, settings, membership::known, SystemNanoClock.INSTANCE, up)
         .enter(mayBeListed);

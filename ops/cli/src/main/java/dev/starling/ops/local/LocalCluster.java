@@ -17,6 +17,7 @@ import dev.starling.run.NodeCapacity;
 import dev.starling.run.RunDescription;
 import dev.starling.timeline.JoinedTraces;
 import java.lang.management.ManagementFactory;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -201,9 +203,9 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Connects a client, and waits until a run would begin on all JVMs.
+   * Connects a client, and waits until a run would begin on all JVMs. No wait of that client ends while they all use a processor.
    *
-   * @throws NodeException if a JVM exits, or does not register with the coordinator in time
+   * @throws NodeException if a JVM exits, or freezes
    */
   public ClusterClient connect() {
     ClusterClient client = null;
@@ -215,15 +217,23 @@ public final class LocalCluster implements AutoCloseable {
               ClientAddress.ANY,
               token,
               ConfigFactory.parseString(LocalParent.SHORT_FLUSH));
-      client.useAlone();
+      client.useAlone(this::haveAllAdvanced);
       jvms.forEach(LocalJvm::awaitReady);
       client.awaitNodes(jvms.size(), REGISTRATION_TIMEOUT, this::requireAllAlive);
       return client;
     } catch (RuntimeException fault) {
       CloseHelper.quietClose(client);
       requireAllAlive();
+      boolean isLate = fault.getCause() instanceof TimeoutException || fault.getCause() instanceof SocketTimeoutException;
+      if (isLate && haveAllAdvanced()) {
+        return connect();
+      }
       throw fault;
     }
+  }
+
+  private boolean haveAllAdvanced() {
+    return jvms.stream().allMatch(LocalJvm::hasAdvanced);
   }
 
   private void requireAllAlive() {

@@ -6,6 +6,8 @@ import dev.starling.cluster.tls.Token;
 import dev.starling.ops.terminal.Console;
 import dev.starling.platform.Daemons;
 import dev.starling.platform.Platform;
+import dev.starling.cluster.Futures;
+import dev.starling.platform.ProcessProgress;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -17,12 +19,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /** A child JVM that runs one node, and its log file. Used by one thread. */
 public final class LocalJvm {
-  private static final long MAX_START_SECONDS = 90;
+  /** A JVM that uses no processor for so long is frozen. */
+  static final long MAX_STILL_SECONDS = 90;
 
   /** Begins the line, not meant for people, in which a ready child gives its control address. */
   public static final String READY = "starling-ready ";
@@ -30,6 +32,7 @@ public final class LocalJvm {
   private final String name;
   private final Process process;
   private final Path log;
+  private final ProcessProgress progress;
   private final CompletableFuture<HostPort> ready = new CompletableFuture<>();
   private final CompletableFuture<Void> logged = new CompletableFuture<>();
 
@@ -37,6 +40,7 @@ public final class LocalJvm {
     this.name = name;
     this.process = process;
     this.log = log;
+    progress = new ProcessProgress(process.toHandle());
   }
 
   /**
@@ -103,14 +107,19 @@ public final class LocalJvm {
 
   /** Blocks until the node is a cluster member, and returns its control-plane address. */
   HostPort awaitReady() {
-    try {
-      return ready.copy().orTimeout(MAX_START_SECONDS, TimeUnit.SECONDS).join();
-    } catch (CompletionException fault) {
-      throw fault.getCause() instanceof NodeException known
-          ? known
-          : new NodeException(
-              name + " was not ready within " + MAX_START_SECONDS + " s: see " + log, fault);
+    HostPort address;
+    do {
+      address = Futures.join(ready.copy().completeOnTimeout(null, MAX_STILL_SECONDS, TimeUnit.SECONDS));
+    } while (address == null && hasAdvanced());
+    if (address == null) {
+      throw new NodeException(name + " has frozen during its start: see " + log, null);
     }
+    return address;
+  }
+
+  /** See {@link ProcessProgress#hasAdvanced}. */
+  boolean hasAdvanced() {
+    return progress.hasAdvanced();
   }
 
   /** Sends a command of {@link LocalParent}. */

@@ -23,11 +23,13 @@ public final class LocalParent {
 
   /**
    * By default, Akka announces a member and its actors at intervals of 1 or 2 s, and a run would
-   * wait for several such intervals in turn. Failure detection keeps its settings.
+   * wait for several such intervals in turn. A JVM that a busy machine starves must not
+   * count as lost; one that has died is noticed by its closed port.
    */
   private static final String AKKA =
       """
       akka.cluster {
+        failure-detector.acceptable-heartbeat-pause = %ds
         periodic-tasks-initial-delay = 0s
         leader-actions-interval = 100ms
         gossip-interval = 300ms
@@ -39,6 +41,7 @@ public final class LocalParent {
         shutdown-after-unsuccessful-join-seed-nodes = off
       }
       """
+              .formatted(LocalJvm.MAX_STILL_SECONDS)
           + SHORT_FLUSH;
 
   /** How a JVM enters the cluster. */

@@ -22,6 +22,7 @@ import dev.starling.saved.NpyFile;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -57,6 +58,11 @@ final class FollowedRun implements AutoCloseable {
           view.end();
           notice.run();
         };
+  }
+
+  /** See {@link RunFollower#waitWhile}. */
+  void waitWhile(BooleanSupplier condition) {
+    follower.waitWhile(condition);
   }
 
   /** Reports a fatal error of the node. Callable from any thread. */

@@ -78,6 +78,7 @@ public final class RemoteTrainer implements Trainer {
         console.note(
             "sending " + NumberFormats.bytes(bytes) + " of data to each node that lacks them");
       }
+      followed.waitWhile(client::isWorthWaiting);
       startNotice.ifPresent(followed::onAccepted);
       clusterLost.thenAccept(cause -> followed.onEvent(new RunEvent.Failed(cause)));
       followed.train(assembly, new RemoteCluster(client), directory, rows, finished);

@@ -11,11 +11,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 
 /**
- * Waits for a run to finish, but never indefinitely: a node failure, a run failure or a timeout
+ * Waits for a run to finish: a node failure, a run failure or a timeout
  * also ends the wait. Events may arrive on any thread; one thread calls {@link #follow}.
  */
 public final class RunFollower {
@@ -36,6 +37,7 @@ public final class RunFollower {
   private Consumer<RunEvent.Loading> loading = any -> {};
   private Consumer<RunEvent.Queued> queued = any -> {};
   private Runnable accepted = () -> {};
+  private BooleanSupplier isWorthWaiting = () -> false;
 
   RunFollower(long startTimeoutSeconds, long timeoutSeconds) {
     this.startTimeoutSeconds = startTimeoutSeconds;
@@ -61,6 +63,11 @@ public final class RunFollower {
   /** Sets the callback that {@link #follow} runs once, when the nodes have all that they need. */
   void onAccepted(Runnable callback) {
     accepted = callback;
+  }
+
+  /** Sets the condition on which {@link #follow} goes on waiting after a timeout. */
+  void waitWhile(BooleanSupplier condition) {
+    isWorthWaiting = condition;
   }
 
   /** Enqueues an event of the run. */
@@ -99,7 +106,7 @@ public final class RunFollower {
         isAccepted = true;
         accepted.run();
       }
-      if (event == null) {
+      if (event == null && !isWorthWaiting.getAsBoolean()) {
         LostContactException silent = LostContactException.ofSilent(waitSeconds, fault.get());
         throw isAccepted ? silent : failed(silent.getMessage());
       } else if (event instanceof RunEvent.Begun) {

@@ -13,6 +13,7 @@ import dev.starling.ops.process.RunFailedException;
 import dev.starling.summary.NodeArrival;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class RunFollowerTest {
@@ -24,6 +25,17 @@ class RunFollowerTest {
         .isInstanceOf(RunFailedException.class)
         .isNotInstanceOf(LostContactException.class)
         .hasMessageContaining("no response from the run");
+  }
+
+  @Test
+  void shouldWaitForASilentRunWhileItsNodesWork() {
+    RunFollower follower = new RunFollower(0, 0);
+    AtomicInteger timeouts = new AtomicInteger();
+    follower.waitWhile(() -> timeouts.incrementAndGet() < 3);
+
+    assertThatThrownBy(() -> follower.follow(progress -> {}, events -> {}, share -> {}))
+        .hasMessageContaining("no response from the run");
+    assertThat(timeouts).hasValue(3);
   }
 
   @Test
