@@ -26,11 +26,11 @@ class AgeWeighted(starling.GossipAlgorithm):
 if __name__ == "__main__":
     summary = starling.experiment(
         data="digits", split="dirichlet:0.1", model=RowGru, algorithm=AgeWeighted, out="runs/staleness-sweep",
-        claim="Stale models cost accuracy.", refuted_by="Equal accuracy at all targets.", engine="learners",
+        claim="Staleness affects accuracy.", refuted_by="Equal accuracy at all targets.", engine="learners",
         measure=["mean-accuracy", "staleness"], against="staleness", seeds=int(sys.argv[1]) if sys.argv[1:] else 5,
         sweep={"gossip.staleness-target": [1, 2, 4, 8], "run": {"learners": 8, "updates": 0, "seconds": 30},
                "clock": {"kind": "paced", "update-rate": 10}, "steps": {"optimizer": "adam", "size": 0.01},
-               "network": {"latency": "exponential:0.005", "loss": 0.05},
+               "network": {"latency": "lognormal:0.05,0.5", "loss": 0.2},
                "churn": {"mean-up": "40s", "mean-down": "2s"}}).summary
     means, errors = (summary.pivot(index="gossip_staleness_target", columns="figure", values=column)
                      for column in ("mean", "standard_error"))

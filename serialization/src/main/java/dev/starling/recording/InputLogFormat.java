@@ -30,6 +30,9 @@ final class InputLogFormat {
   /** Version 3, which differs only in having no {@link #STALL}. */
   static final int MAGIC_WITHOUT_STALLS = 0x53494C03;
 
+  /** Added to the kind of a recorded frame that was delayed. */
+  static final int DELAYED = 0x40;
+
   static final byte START = 1;
   static final byte STEP = 2;
   static final byte TICK = 3;

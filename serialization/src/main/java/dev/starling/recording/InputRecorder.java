@@ -136,7 +136,7 @@ public final class InputRecorder implements InputLog {
   @Override
   public void onFrame(FrameView frame, long nowNs) {
     input(InputLogFormat.FRAME, nowNs);
-    putByte((byte) frame.kind().ordinal());
+    putByte((byte) (frame.kind().ordinal() | (frame.isDelayed() ? InputLogFormat.DELAYED : 0)));
     putInt(frame.session());
     putInt(frame.source());
     putInt(frame.target());

@@ -27,7 +27,9 @@ final class RecordedFrame extends ReusedFrame implements AutoCloseable {
   }
 
   RecordedFrame read(DataInputStream in) throws IOException {
-    byte number = in.readByte();
+    byte marked = in.readByte();
+    setDelayed((marked & InputLogFormat.DELAYED) != 0);
+    int number = marked & ~InputLogFormat.DELAYED;
     if (number < 0 || number >= KINDS.length) {
       throw new IOException("a frame of the unknown kind " + number);
     }

@@ -299,7 +299,7 @@ final class FaultyNetwork implements AutoCloseable {
 
   private void arrive(MessageInFlight flight, int from, int to, long nowNs) {
     VirtualSlot target = slots[flight.message.target];
-    frame.captured(flight.message, flight.versions, flight.theta);
+    frame.captured(flight.message, flight.versions, flight.theta).setDelayed(flight.latencyNs > 0);
     for (int i = from; i < to; i++) {
       if (flight.message.choice == null || target.isAbsent()) {
         flight.delivered |= hand(target, i, nowNs);

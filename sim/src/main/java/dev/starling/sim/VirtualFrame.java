@@ -33,6 +33,7 @@ final class VirtualFrame extends ReusedFrame {
     peerMessage = aimed;
     liveVersions = vector;
     versions = null;
+    setDelayed(false);
     theta = from;
     return this;
   }
@@ -42,6 +43,7 @@ final class VirtualFrame extends ReusedFrame {
     peerMessage = aimed;
     liveVersions = null;
     versions = columns;
+    setDelayed(false);
     theta = from;
     return this;
   }

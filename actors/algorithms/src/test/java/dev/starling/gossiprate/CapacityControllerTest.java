@@ -33,6 +33,22 @@ class CapacityControllerTest {
   }
 
   @Test
+  void shouldPushMoreUnderLatencyButAsWithoutItFarBeyondTheTarget() {
+    assertThat(rateAfterLags(0)).isEqualTo(1);
+    // Two learners: S = r/λ + r·d.
+    assertThat(rateAfterLags(0.5)).isCloseTo(2, within(1e-3));
+    assertThat(rateAfterLags(50)).isEqualTo(1);
+  }
+
+  private double rateAfterLags(double lag) {
+    CapacityController loop = controller(CapacitySettings.Law.closedLoop(1), "complete", ALL);
+    for (int push = 0; push < 500; push++) {
+      loop.onLag(lag, true);
+    }
+    return loop.rate(1, 2);
+  }
+
+  @Test
   void shouldKeepTheIntegralWithinItsLimit() {
     CapacityController loop = controller(CapacitySettings.Law.closedLoop(1), "complete", ALL);
     loop.onMixed(1e6, 0.5, 0);

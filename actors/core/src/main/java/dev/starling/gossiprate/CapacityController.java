@@ -60,6 +60,14 @@ public interface CapacityController {
    */
   default void onMixed(double staleness, double weight, double sourceIntegral) {}
 
+  /**
+   * Reports by how many updates per origin the receiver was ahead of a push. Sender and receiver
+   * are equally stale on average, so the mean is the updates made during the flight.
+   *
+   * @param isDelayed whether the push crossed a link with latency; {@code updates} is 0 otherwise
+   */
+  default void onLag(double updates, boolean isDelayed) {}
+
   /** Returns the integral term, piggybacked on each push and averaged like the model; 0 if none. */
   default double integral() {
     return 0;

@@ -77,6 +77,16 @@ public final class StalenessLaw {
     return updateRate / gossipRate * Math.max(harmonic + load, spread);
   }
 
+  /**
+   * Returns the lowest staleness worth pursuing when {@code lag} updates are made during a push's
+   * flight. By {@link #mean(double, int, double, double)}, a target S needs e^((H(n−1) − γ)·lag/S)
+   * times the pushes that it needs without delay, and at least 1/(1 − lag/S) times. The floor is
+   * where the former reaches e², or the latter 4.
+   */
+  public static double latencyFloor(int learners, double lag) {
+    return lag * Math.max(4.0 / 3, (harmonic(learners - 1) - EULER_MASCHERONI) / 2);
+  }
+
   /** Solves x·e^x = {@code load} for {@code load} = λ·d ≥ 0 (Lambert W). The root is α·d. */
   static double spreadExponent(double load) {
     // Newton's method, started above the root.

@@ -20,6 +20,14 @@ import dev.starling.version.Origins;
  * at 0.04 and 9 % at 0.1 (simulated, n = 1025, m = 64). With g = 0.01, S* = 1 and a push that
  * brings 3 updates, I rises by 0.02 and λ by 2 %. The closed loop is a proposal of this project.
  *
+ * <p>A push does not show the D updates that its source made during the flight, so the staleness is
+ * the mean of S plus D. A moving average of {@link #onLag} estimates D from version vectors alone,
+ * without a clock, and S* − D takes the place of S* above. Where {@link StalenessLaw#latencyFloor}
+ * is above the target, the floor is held instead, with no fewer pushes than without latency. D is 0
+ * within a machine, and is not saved: a restarted learner measures its links again. Over such links
+ * the prediction is far off, and a gain of g takes 1/g pushes to correct it, so the gain starts at
+ * {@value #FIRST_GAIN} and falls to g like 1/k in the pushes k, as in stochastic approximation.
+ *
  * <p>An exchange informs two learners where a push informs one, so it needs half the λ. The
  * prediction holds only on the complete graph. On other graphs λ = r̂/S*·e^I, feedback is always
  * on, and the controlled quantity is the staleness between neighbours. A learner without peers has
@@ -31,7 +39,14 @@ public final class StalenessTargetCapacity implements CapacityController {
 
   private static final double LARGEST_GAIN = 0.04;
 
+  /** Weight of the newest push in the estimate of D. */
+  private static final double LAG_SMOOTHING = 1.0 / 32;
+
+  private static final double FIRST_GAIN = 0.1;
+  private static final double HALVING_PUSHES = 40;
+
   private final double target;
+  private final int learners;
   private final int readersPerEvent;
   private final boolean followsLaw;
   private final boolean feedback;
@@ -40,10 +55,14 @@ public final class StalenessTargetCapacity implements CapacityController {
   private double integral;
   private int factorOf;
   private double factor;
+  private double lag;
+  private long delayed;
+  private double floorPerLag = StalenessLaw.latencyFloor(2, 1);
 
   StalenessTargetCapacity(
       CapacitySettings.Law settings, boolean completeGraph, Origins origins, int readersPerEvent) {
     this.target = settings.target();
+    this.learners = origins.learners();
     this.readersPerEvent = readersPerEvent;
     this.followsLaw = completeGraph;
     this.feedback = settings.feedback() || !completeGraph;
@@ -59,8 +78,9 @@ public final class StalenessTargetCapacity implements CapacityController {
     if (live != factorOf) {
       factorOf = live;
       factor = (followsLaw ? StalenessLaw.harmonic(live - 1) : 1) / readersPerEvent;
+      floorPerLag = StalenessLaw.latencyFloor(followsLaw ? live : 2, 1);
     }
-    return updateRate * factor / target * StrictMath.exp(integral);
+    return updateRate * factor / setpoint() * StrictMath.exp(integral);
   }
 
   @Override
@@ -70,9 +90,27 @@ public final class StalenessTargetCapacity implements CapacityController {
     }
     integral = (1 - weight) * integral + weight * sourceIntegral;
     if (!Double.isNaN(staleness)) {
-      integral += gain * (staleness / target - 1);
+      double early = delayed == 0 ? 0 : FIRST_GAIN / (1 + delayed / HALVING_PUSHES);
+      integral += Math.max(gain, early) * (staleness / setpoint() - 1);
     }
     integral = Math.max(-INTEGRAL_LIMIT, Math.min(INTEGRAL_LIMIT, integral));
+  }
+
+  @Override
+  public void onLag(double updates, boolean isDelayed) {
+    if (feedback) {
+      delayed += isDelayed ? 1 : 0;
+      // Origins that are absent make no updates.
+      double perLive = followsLaw && factorOf > 0 ? updates * learners / factorOf : updates;
+      // A push from across a healed partition is far behind, but says nothing about latency.
+      double most = 2 * (target + Math.abs(lag));
+      lag += LAG_SMOOTHING * Math.max(-most, Math.min(most, perLive - lag));
+    }
+  }
+
+  /** Returns the mean of S to hold. */
+  private double setpoint() {
+    return Math.max(target - lag, Math.min(target, (floorPerLag - 1) * lag));
   }
 
   @Override

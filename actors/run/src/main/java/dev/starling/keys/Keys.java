@@ -636,7 +636,7 @@ public final class Keys {
           .help(
               "Whether an integral controller corrects the gossip rate by the observed"
                   + " staleness.",
-              "The correction compensates for lost pushes.");
+              "The correction compensates for lost pushes and latency.");
 
   public static final Key<Double> FEEDBACK_GAIN =
       number("gossip.feedback-gain", "0.01", "(0, 1]")

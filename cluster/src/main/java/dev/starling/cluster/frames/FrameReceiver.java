@@ -86,6 +86,7 @@ public final class FrameReceiver implements FragmentHandler {
     long untilBytes = receivedBytes + maxBytesPerPoll;
     int frames = 0;
     int batch;
+    frame.setDelayed(isRemote);
     do {
       batch =
           isRemote
@@ -188,6 +189,7 @@ public final class FrameReceiver implements FragmentHandler {
   }
 
   private int deliverHeld() {
+    frame.setDelayed(true);
     int frames = 0;
     for (DelayedFrames.Held due = held.pollDue(clock.nanoTime());
         due != null;

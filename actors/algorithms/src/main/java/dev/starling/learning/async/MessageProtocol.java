@@ -12,7 +12,6 @@ import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.MessageOutbox;
 import dev.starling.learning.message.Offer;
-import dev.starling.learning.message.SourceMetadata;
 import dev.starling.learning.message.Wake;
 import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.learning.mixing.LivePeers;
@@ -24,7 +23,6 @@ import dev.starling.params.Kernels;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.version.Version;
-import dev.starling.version.VersionVector;
 
 /**
  * Base class of protocols that carry the messages of an {@link AsyncAlgorithm}; a subclass decides
@@ -222,7 +220,7 @@ abstract class MessageProtocol implements GossipProtocol {
     // it.
     kept.settle(effects);
     if (algorithm.needsLag()) {
-      peerMessage.contents().setLag(lagOf(peerMessage.metadata()));
+      peerMessage.contents().setLag(peerMessage.metadata().lagBehind(model.versions()));
     }
     if (model.silence().isActive(nowNs)
         && algorithm.catchUp(model.theta(), peerMessage.contents())) {
@@ -234,11 +232,6 @@ abstract class MessageProtocol implements GossipProtocol {
     arriving.finish(peerMessage);
     sender.sendNext(effects);
     return Mixed.MODEL;
-  }
-
-  private double lagOf(SourceMetadata received) {
-    VersionVector own = model.versions();
-    return (double) (received.lossFor(own) - received.gainFor(own)) / own.count();
   }
 
   private boolean isTakenInto(IncomingMessage peerMessage, FrameView frame) {

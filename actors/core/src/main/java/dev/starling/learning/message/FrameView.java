@@ -35,6 +35,11 @@ public interface FrameView {
    */
   double capacityIntegral();
 
+  /** Whether the frame has crossed a link with latency: a network, or an injected delay. */
+  default boolean isDelayed() {
+    return false;
+  }
+
   boolean carriesVersions();
 
   /** Returns the index of the first version column or parameter in this frame. */

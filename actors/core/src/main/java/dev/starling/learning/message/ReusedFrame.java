@@ -14,6 +14,7 @@ public abstract class ReusedFrame implements FrameView {
   protected double capacityIntegral;
   protected int offset;
   protected int length;
+  private boolean isDelayed;
 
   protected ReusedFrame() {}
 
@@ -24,6 +25,16 @@ public abstract class ReusedFrame implements FrameView {
     pushSequence = other.pushSequence();
     sourceVersion = other.sourceVersion();
     capacityIntegral = other.capacityIntegral();
+  }
+
+  /** Sets {@link #isDelayed()}, which only the receiving host knows, for the frames from now on. */
+  public final void setDelayed(boolean delayed) {
+    isDelayed = delayed;
+  }
+
+  @Override
+  public final boolean isDelayed() {
+    return isDelayed;
   }
 
   @Override

@@ -21,6 +21,7 @@ public final class SourceMetadata implements ReceivedVersions {
   private long staleness;
   private boolean wasHeardBefore;
   private boolean isWithoutGap;
+  private boolean isDelayed;
   private double integral;
   private int next;
 
@@ -35,7 +36,10 @@ public final class SourceMetadata implements ReceivedVersions {
     long knownVersion = known.of(source);
     wasHeardBefore = knownVersion != Version.NONE;
     isWithoutGap = !known.isCatchingUp();
-    staleness = Version.behind(knownVersion, sourceVersion);
+    isDelayed = frame.isDelayed();
+    // A delayed push may have been overtaken. Counting that as 0 would bias the mean.
+    long overtaken = isDelayed ? Version.behind(sourceVersion, knownVersion) : 0;
+    staleness = Version.behind(knownVersion, sourceVersion) - overtaken;
     next = 0;
   }
 
@@ -89,6 +93,14 @@ public final class SourceMetadata implements ReceivedVersions {
     return lent == null ? own.exceeds(versions) : lent.lacks(own);
   }
 
+  /**
+   * Returns by how many updates {@code own} is ahead of these versions, averaged over the origins;
+   * negative if it is behind. Requires {@link #isComplete()}.
+   */
+  public double lagBehind(VersionVector own) {
+    return (double) (lossFor(own) - gainFor(own)) / own.count();
+  }
+
   /** Merges these versions into {@code known}. Requires {@link #isComplete()}. */
   public void raise(VersionVector known) {
     if (lent == null) {
@@ -103,7 +115,10 @@ public final class SourceMetadata implements ReceivedVersions {
     return sourceVersion;
   }
 
-  /** Returns how many of the source's updates the receiver lacked when the first frame arrived. */
+  /**
+   * Returns how many of the source's updates the receiver lacked when the first frame arrived;
+   * negative if it knew more of them than the push.
+   */
   public long staleness() {
     return staleness;
   }
@@ -118,6 +133,11 @@ public final class SourceMetadata implements ReceivedVersions {
     return isWithoutGap;
   }
 
+  /** See {@link FrameView#isDelayed()}. */
+  public boolean isDelayed() {
+    return isDelayed;
+  }
+
   /** Returns the integral term of the source's rate controller. */
   public double integral() {
     return integral;
@@ -128,7 +148,7 @@ public final class SourceMetadata implements ReceivedVersions {
     out.putInt(source);
     out.putLong(sourceVersion);
     out.putLong(staleness);
-    out.putInt((wasHeardBefore ? 1 : 0) + (isWithoutGap ? 2 : 0));
+    out.putInt((wasHeardBefore ? 1 : 0) + (isWithoutGap ? 2 : 0) + (isDelayed ? 4 : 0));
     out.putDouble(integral);
     out.putInt(versions.length);
     for (long version : versions()) {
@@ -143,6 +163,7 @@ public final class SourceMetadata implements ReceivedVersions {
     int flags = in.getInt();
     wasHeardBefore = (flags & 1) != 0;
     isWithoutGap = (flags & 2) != 0;
+    isDelayed = (flags & 4) != 0;
     integral = in.getDouble();
     versions = new long[in.getInt()];
     lent = null;

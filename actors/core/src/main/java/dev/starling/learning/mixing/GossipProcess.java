@@ -135,6 +135,11 @@ public final class GossipProcess {
         sourceIntegral);
   }
 
+  /** See {@link CapacityController#onLag}. */
+  void onLag(double updates, boolean isDelayed) {
+    capacity.onLag(updates / plan.updateLength(), isDelayed);
+  }
+
   /** Records that a push was sent completely, {@code tookNs} after it was requested. */
   public void onSent(long tookNs) {
     clamp.onSent();

@@ -83,6 +83,9 @@ public record MixedModel(
     // On first contact the source's whole history counts as staleness, which says nothing about
     // the gossip rate.
     boolean isUsable = isSample && metadata.wasHeardBefore();
+    if (metadata.isWithoutGap() && !replaced) {
+      gossip.onLag(metadata.isDelayed() ? metadata.lagBehind(versions) : 0, metadata.isDelayed());
+    }
     gossip.onMixed(isUsable ? metadata.staleness() : Double.NaN, weight, metadata.integral());
     if (replaced) {
       versions.replace(metadata.versions());

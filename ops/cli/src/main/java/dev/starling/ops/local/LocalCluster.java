@@ -203,7 +203,8 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Connects a client, and waits until a run would begin on all JVMs. No wait of that client ends while they all use a processor.
+   * Connects a client, and waits until a run would begin on all JVMs. No wait of that client ends
+   * while they all use a processor.
    *
    * @throws NodeException if a JVM exits, or freezes
    */
@@ -224,7 +225,9 @@ public final class LocalCluster implements AutoCloseable {
     } catch (RuntimeException fault) {
       CloseHelper.quietClose(client);
       requireAllAlive();
-      boolean isLate = fault.getCause() instanceof TimeoutException || fault.getCause() instanceof SocketTimeoutException;
+      boolean isLate =
+          fault.getCause() instanceof TimeoutException
+              || fault.getCause() instanceof SocketTimeoutException;
       if (isLate && haveAllAdvanced()) {
         return connect();
       }

@@ -1,12 +1,12 @@
 package dev.starling.ops.local;
 
+import dev.starling.cluster.Futures;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.tls.Token;
 import dev.starling.ops.terminal.Console;
 import dev.starling.platform.Daemons;
 import dev.starling.platform.Platform;
-import dev.starling.cluster.Futures;
 import dev.starling.platform.ProcessProgress;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -109,7 +109,8 @@ public final class LocalJvm {
   HostPort awaitReady() {
     HostPort address;
     do {
-      address = Futures.join(ready.copy().completeOnTimeout(null, MAX_STILL_SECONDS, TimeUnit.SECONDS));
+      address =
+          Futures.join(ready.copy().completeOnTimeout(null, MAX_STILL_SECONDS, TimeUnit.SECONDS));
     } while (address == null && hasAdvanced());
     if (address == null) {
       throw new NodeException(name + " has frozen during its start: see " + log, null);

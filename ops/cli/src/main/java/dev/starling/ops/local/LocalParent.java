@@ -23,8 +23,8 @@ public final class LocalParent {
 
   /**
    * By default, Akka announces a member and its actors at intervals of 1 or 2 s, and a run would
-   * wait for several such intervals in turn. A JVM that a busy machine starves must not
-   * count as lost; one that has died is noticed by its closed port.
+   * wait for several such intervals in turn. A JVM that a busy machine starves must not count as
+   * lost; one that has died is noticed by its closed port.
    */
   private static final String AKKA =
       """

@@ -5,6 +5,7 @@ import static dev.starling.summary.NumberFormats.compact;
 import static dev.starling.summary.NumberFormats.fixed;
 import static dev.starling.summary.NumberFormats.share;
 
+import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.summary.ControlSummary;
 import dev.starling.summary.InformationAge;
 import dev.starling.summary.LaggingLearner;
@@ -21,6 +22,9 @@ import dev.starling.summary.Settling;
  * last two multiply only roughly to the first.
  */
 public final class StalenessText {
+  /** Staleness above this multiple of the target has missed it. */
+  private static final double MISSED = 1.1;
+
   private StalenessText() {}
 
   /** Appends the staleness and its settling times; nothing if they are unknown. */
@@ -51,6 +55,17 @@ public final class StalenessText {
             : inUpdates(staleness) + law(staleness, summary.run().topology());
     String caveat = staleness.tooShort() == null ? "" : "; run too short for a reliable estimate";
     facts.put("staleness", mean + caveat);
+    if (!summary.isStalenessInSteps() && staleness.target() != null && staleness.local() != null) {
+      // The learners' own samples lack the updates that are made during a push's flight.
+      double lag = staleness.mean() - staleness.local();
+      if (isComplete(summary.run().topology())
+          && staleness.mean() > MISSED * staleness.target()
+          && StalenessLaw.latencyFloor(summary.run().learners(), lag) > staleness.target()) {
+        facts.add(
+            "latency puts the target out of reach: a learner makes %s updates while a push is in flight",
+            compact(lag));
+      }
+    }
     facts.detail(
         "median %s, p99 %s, max %s, highest learner mean %s, learners' local estimate %s",
         compact(staleness.p50()),
@@ -101,10 +116,14 @@ public final class StalenessText {
     String proviso =
         Boolean.TRUE.equals(staleness.lawIsBound()) ? " for equal speeds and no delay" : "";
     String law = clause("predicted %s" + proviso, staleness.law(), 3);
-    String scope = topology == null || topology.equals("complete") ? "" : " between neighbours";
+    String scope = isComplete(topology) ? "" : " between neighbours";
     String target = clause("target %s" + scope, staleness.target());
     String both = law.isEmpty() || target.isEmpty() ? law + target : law + ", " + target;
     return both.isEmpty() ? "" : " (" + both + ")";
+  }
+
+  private static boolean isComplete(String topology) {
+    return topology == null || topology.equals("complete");
   }
 
   private static void settling(Settling settling, FactList facts) {

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 
 /**
- * Waits for a run to finish: a node failure, a run failure or a timeout
- * also ends the wait. Events may arrive on any thread; one thread calls {@link #follow}.
+ * Waits for a run to finish: a node failure, a run failure or a timeout also ends the wait. Events
+ * may arrive on any thread; one thread calls {@link #follow}.
  */
 public final class RunFollower {
   /** Minimum timeout between events once training has started. */

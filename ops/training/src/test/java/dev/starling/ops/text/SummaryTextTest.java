@@ -237,6 +237,22 @@ class SummaryTextTest {
   }
 
   @Test
+  void shouldSayWhenLatencyPutsTheTargetOutOfReach() {
+    assertThat(textAtTargetOne(2.7, 0.7))
+        .contains("latency puts the target out of reach: a learner makes 2");
+    assertThat(textAtTargetOne(2.7, 2.6)).as("too little gossip").doesNotContain("latency");
+    assertThat(textAtTargetOne(1.0, 0.3)).as("on target").doesNotContain("latency");
+  }
+
+  private String textAtTargetOne(double mean, double local) {
+    MeasuredStaleness staleness =
+        new MeasuredStaleness(
+            mean, null, 1.0, 5.0, 14.0, 3.3, 1.0, false, 1.0, 1.0, 23.2, local, null, null, null,
+            null, null);
+    return text(summary(true).toBuilder().staleness(staleness).build());
+  }
+
+  @Test
   void shouldSayThatTheTargetOfASparseGraphHoldsBetweenNeighbours() {
     assertThat(text(summary(true, "ring"))).contains(", target 1.00 between neighbours)");
     assertThat(text(summary(true, "complete"))).contains(", target 1.00)");
