@@ -537,6 +537,8 @@
             <compilerArgs>
               <!-- Of "try": a node or a client may only have to be there while others work. -->
               <arg>-Xlint:all,-processing,-serial,-classfile,-options,-try</arg>
+              <!-- Otherwise each concatenation generates classes when it first runs, which slows every start. -->
+              <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>

@@ -10,7 +10,7 @@ import signal
 import subprocess
 import sys
 from pathlib import Path
-from typing import IO, Callable, Sequence
+from typing import Callable, Sequence
 
 from ._errors import StarlingError
 from ._launcher import find_installation
@@ -33,21 +33,19 @@ for number in signal.SIGHUP, signal.SIGINT, signal.SIGPIPE:
 os.execv(sys.argv[1], sys.argv[1:])"""
 
 
-def run_command(command: str, arguments: Sequence[str], on_results: Callable[[Path], None] | None = None,
-                output: IO[str] | None = None) -> Path | None:
+def run_command(command: str, arguments: Sequence[str],
+                on_results: Callable[[Path], None] | None = None) -> Path | None:
     """Returns the directory of the results, or None if the command has written none, as in a dry run.
 
     Args:
         on_results: called with that directory, also if the command has failed or was interrupted.
-        output: a file for the command's standard output, which is otherwise shown.
     """
     words = [sys.executable, "-ISc", WITH_DEFAULT_SIGNALS,
              "/bin/sh", "-c", HANG_UP_WITH_PARENT, "starling", find_installation(command), command, *arguments]
     # The command gets each Ctrl-C only from here, because a second one makes it exit without results.
-    process = subprocess.Popen(words, stdin=subprocess.PIPE, stdout=output or subprocess.PIPE,
-                               stderr=subprocess.PIPE if output else subprocess.STDOUT, env=_environment(),
-                               encoding="utf-8", errors="replace", **OWN_GROUP)
-    shown = process.stdout or process.stderr
+    process = subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                               env=environment(), encoding="utf-8", errors="replace", **OWN_GROUP)
+    shown = process.stdout
     assert process.stdin and shown
     lines: collections.deque[str] = collections.deque(maxlen=KEPT_LINES)
     interruption = None
@@ -69,11 +67,11 @@ def run_command(command: str, arguments: Sequence[str], on_results: Callable[[Pa
     if interruption:
         raise interruption
     if process.returncode:
-        raise StarlingError(_message(command, process.returncode, directory, later))
+        raise StarlingError(failure(command, process.returncode, directory, later))
     return directory
 
 
-def _environment() -> dict[str, str]:
+def environment() -> dict[str, str]:
     """Gives the workers this Python with its search path, unless the user has named another."""
     if os.environ.get("STARLING_PYTHON", sys.executable) not in ("", sys.executable):
         return dict(os.environ)
@@ -89,7 +87,8 @@ def _directory(lines: list[str]) -> tuple[Path | None, list[str]]:
     return None, lines
 
 
-def _message(command: str, code: int, directory: Path | None, lines: list[str]) -> str:
+def failure(command: str, code: int, directory: Path | None, lines: list[str]) -> str:
+    """Returns the message for a command that has failed with this exit code and these last lines."""
     ended = f"starling {command} " + (f"was ended by signal {-code}" if code < 0 else f"ended with exit code {code}")
     errors = [index for index, line in enumerate(lines) if line.startswith(PREFIX)]
     if errors and 0 < code < 128:

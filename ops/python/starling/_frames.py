@@ -4,6 +4,7 @@ from __future__ import annotations
 import importlib
 import io
 import sys
+from collections import Counter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Container
 
@@ -25,26 +26,37 @@ def is_frame(value: object) -> bool:
     return isinstance(value, getattr(sys.modules.get("pandas"), "DataFrame", ()))
 
 
-def store(frame: DataFrame, folder: Path, untimed: Container[str] = ()) -> Path:
-    """Writes a file that is named by its content, so that an experiment on the same DataFrame resumes.
-
-    Args:
-        untimed: the columns that a saved model has learnt as numbers or categories, and must get as such.
-    """
-    require("pyarrow", "a DataFrame as data")
-    frame = frame.rename(columns=str)
-    for position, name in enumerate(frame.columns):
-        column = frame.iloc[:, position]
-        if str(name).strip() not in untimed and (times := as_timestamps(column)) is not column:
-            frame.isetitem(position, times.array)
+def store(frame: DataFrame, folder: Path, untimed: Container[str] = (), argument: str = "data") -> Path:
+    """Writes a file that is named by its content, so that an experiment on the same DataFrame resumes."""
+    frame = prepared(frame, untimed, argument)
     folder.mkdir(parents=True, exist_ok=True)
     with temporary_folder(folder) as temporary:
         written = temporary / "data.parquet"
-        _write(frame, written)
+        write(frame, written)
         written.chmod(PRIVATE)
         with written.open("rb") as file:
             stored = folder.absolute() / f"data-{digest(iter(lambda: file.read(1 << 20), b''))}.parquet"
         return stored if stored.exists() else written.replace(stored)
+
+
+def prepared(frame: DataFrame, untimed: Container[str], argument: str) -> DataFrame:
+    """Returns the frame with texts as labels, and with timestamps for all kinds of time.
+
+    Args:
+        untimed: the columns that a saved model has learnt as numbers or categories, and must get as such.
+        argument: its name, for errors.
+    """
+    labels = list(map(str, frame.columns.tolist()))
+    if repeated := [label for label, count in Counter(labels).items() if count > 1]:
+        raise ValueError(f"'{argument}' has several columns with the label '{repeated[0]}': rename or drop them")
+    require("pyarrow", "a DataFrame as data")
+    frame = frame.rename(columns=str)
+    for position, (name, dtype) in enumerate(zip(frame.columns.tolist(), frame.dtypes)):
+        if dtype.kind == "O" and str(name).strip() not in untimed:
+            column = frame.iloc[:, position]
+            if (times := as_timestamps(column)) is not column:
+                frame.isetitem(position, times.array)
+    return frame
 
 
 def as_timestamps(column: Series) -> Series:
@@ -62,7 +74,8 @@ def as_timestamps(column: Series) -> Series:
     return column
 
 
-def _write(frame: DataFrame, file: Path) -> None:
+def write(frame: DataFrame, file: Path) -> None:
+    """Writes a `prepared` frame."""
     # An index is never a feature, but options such as holdout_by can use a named one.
     has_index = any(name is not None for name in frame.index.names)
     try:

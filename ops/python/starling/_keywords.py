@@ -88,9 +88,7 @@ def plain(value: Any, folder: Path, name: str = "", untimed: Container[str] = ()
         name: of the argument, for errors; empty for a dict of arguments.
     """
     if is_frame(value):
-        if (repeated := (labels := value.columns.map(str))[labels.duplicated()]).size:
-            raise ValueError(f"'{name}' has several columns with the label '{repeated[0]}': rename or drop them")
-        return str(store(value, folder, untimed))
+        return str(store(value, folder, untimed, name))
     if isinstance(value, os.PathLike):
         return os.fspath(value)
     if isinstance(value, Mapping):

@@ -1,7 +1,9 @@
 """Gives predicted classes the values and the type of the target column. A model knows its classes only as text."""
 from __future__ import annotations
 
+import functools
 import importlib.util
+import io
 import json
 import unicodedata
 from pathlib import Path
@@ -55,11 +57,7 @@ def restore_labels(predicted: Series, directory: Path) -> Series:
     if not (directory / FILE).exists():
         return predicted
     pandas = require("pandas", "predict")
-    labels = pandas.read_parquet(directory / FILE, engine="pyarrow")["label"]
-    positions: dict[Any, int] = {}
-    for position, label in enumerate(as_timestamps(labels)):
-        for key in _keys(label):
-            positions.setdefault(key, position)
+    labels, positions = _decoded((directory / FILE).read_bytes())
     found = {each: next((positions[key] for key in _keys(each) if key in positions), None)
              for each in predicted.unique()}
     if None in found.values():  # a class that the data lacked, as after `from_`
@@ -67,6 +65,17 @@ def restore_labels(predicted: Series, directory: Path) -> Series:
             return predicted
         return predicted.map({each: str(each) if at is None else labels[at] for each, at in found.items()})
     return labels.take(predicted.map(found).astype(int)).set_axis(predicted.index)
+
+
+@functools.lru_cache(maxsize=16)
+def _decoded(file: bytes) -> tuple[Series, dict[Any, int]]:
+    """Returns the labels, and the position of each of their `_keys`."""
+    labels = require("pandas", "predict").read_parquet(io.BytesIO(file), engine="pyarrow")["label"]
+    positions: dict[Any, int] = {}
+    for position, label in enumerate(as_timestamps(labels)):
+        for key in _keys(label):
+            positions.setdefault(key, position)
+    return labels, positions
 
 
 def _keys(label: Any) -> list[Any]:

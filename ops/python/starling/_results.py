@@ -5,16 +5,14 @@ import json
 import os
 import re
 import zipfile
-from functools import cached_property
+from functools import cached_property, lru_cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Mapping
+from typing import TYPE_CHECKING, Any, ContextManager, Mapping
 
-from . import _datasets
-from ._command import run_command
+from . import _datasets, _server
 from ._errors import StarlingError
-from ._files import temporary_folder
-from ._frames import is_frame, read_csv, require
-from ._keywords import arguments, path_argument, plain
+from ._frames import is_frame, prepared, read_csv, require, write
+from ._keywords import arguments, path_argument
 from ._labels import restore_labels
 from ._objects import Objects, frame_for_saved, reads_dataset
 
@@ -24,6 +22,9 @@ if TYPE_CHECKING:
 
 class Model:
     """A saved model.
+
+    The first `predict` or `evaluate` starts a JVM, which serves all later calls of this process and ends with it. Calls
+    from several threads take turns, and a forked child starts its own JVM. Each call reads the model's files anew.
 
     Args:
         path: a run directory, its `model.npy`, a file in its `models/`, or the zip file from its live page.
@@ -50,28 +51,28 @@ class Model:
                 array or tensor of inputs, a tuple with one per argument of the module, or a `Dataset`.
             options: those of the command, such as `threshold=0.2`, except `out` and `format`.
         """
-        pandas = require("pandas", "predict")
-        require("pyarrow", "predict")
+        require("pandas", "predict")
+        pyarrow, parquet = require("pyarrow", "predict"), require("pyarrow.parquet", "predict")
         if taken := sorted(options.keys() & {"out", "format"}):
             raise TypeError(f"predict takes no '{taken[0]}': it returns a DataFrame, which has to_csv and to_parquet")
         saved = description(self.path)
-        with temporary_folder() as folder:
-            source = data
-            if not (is_frame(data) or isinstance(data, (str, os.PathLike))):
-                samples = _datasets.read(data, "data", is_labelled=False)
-                source = (_datasets.store_dataset({"train": samples}, (), folder) if reads_dataset(saved)
+        source, samples = data, None
+        if not (is_frame(data) or isinstance(data, (str, os.PathLike))):
+            samples = _datasets.read(data, "data", is_labelled=False)
+        with self._reserved("predict") as server:
+            if samples is not None:
+                source = (_datasets.store_dataset({"train": samples}, (), server.folder) if reads_dataset(saved)
                           else frame_for_saved(samples, saved))
-            out = folder / "predictions.parquet"
-            words = arguments(self._stored({**options, "out": out}, folder, saved), folder)
-            run_command("predict", [*words, "--", str(self.path), plain(source, folder, "data", untimed(saved))])
-            table = pandas.read_parquet(out, engine="pyarrow")
-        # The command repeats the input's columns first, and appends underscores to a name that the input has too.
-        names = list(table.columns)
-        first = max(index for index, name in enumerate(names) if name.rstrip("_") == "prediction")
-        added = table.iloc[:, first:].rename(columns={
-            name: name.rstrip("_") for name in names[first:] if name.rstrip("_") in names[:first]})
-        added = added.assign(prediction=restore_labels(added["prediction"], _run_directory(self.path)))
-        return added.set_axis(data.index) if is_frame(data) else added
+            words = arguments(self._stored(options, server.folder, saved), server.folder)
+            if is_frame(source):
+                write(prepared(source, untimed(saved), "data"), source := server.folder / "data.parquet")
+            output = server.run("predict", [*words, "--format=parquet", "--only-predictions", "--", str(self.path),
+                                            os.fspath(source)])
+        added = parquet.ParquetFile(pyarrow.BufferReader(output)).read(use_threads=False).to_pandas(use_threads=False)
+        added["prediction"] = restore_labels(added["prediction"], _run_directory(self.path))
+        if is_frame(data):
+            added.index = data.index
+        return added
 
     def evaluate(self, data: Any = None, **options: Any) -> dict[str, Any]:
         """Runs `starling evaluate`, and returns its JSON output, with keys such as `loss` and `accuracy`.
@@ -83,12 +84,10 @@ class Model:
         if "format" in options:
             raise TypeError("evaluate takes no 'format': it returns a dict")
         saved = description(self.path)
-        with temporary_folder() as folder, (folder / "scores.json").open("w+", encoding="utf-8") as output:
-            stored = self._stored({**options, "data": data, "format": "json"}, folder, saved)
-            words = arguments({**stored, "task": None}, folder, untimed(saved))
-            run_command("evaluate", [*words, "--", str(self.path)], output=output)
-            output.seek(0)
-            return json.load(output)
+        with self._reserved("evaluate") as server:
+            stored = self._stored({**options, "data": data, "format": "json"}, server.folder, saved)
+            words = arguments({**stored, "task": None}, server.folder, untimed(saved))
+            return json.loads(server.run("evaluate", [*words, "--", str(self.path)]))
 
     def state_dict(self) -> dict[str, Any]:
         """Returns the `model.pt` of a PyTorch model's run, for `module.load_state_dict`. Runs no stored code."""
@@ -96,6 +95,11 @@ class Model:
         if self.path.parent.name == "models" and self.path.is_file() or not file.exists():
             raise StarlingError(f"{self.path} has no state_dict: only the model.pt of a PyTorch model's run has one")
         return require("torch", "state_dict", "torch").load(file, weights_only=True)
+
+    def _reserved(self, command: str) -> ContextManager[_server.Server]:
+        """A model that is trained anew may come with another version of its Java class."""
+        has_own_classes = os.environ.get("STARLING_CLASSPATH") and self.path.exists()
+        return _server.reserved(command, has_own_classes and (self.path, self.path.stat().st_ctime_ns))
 
     def _stored(self, options: Mapping[str, Any], folder: Path, saved: Mapping[str, Any]) -> dict[str, Any]:
         return Objects({"trust_code": self._trusts_code, **options}, folder, saved).arguments
@@ -110,10 +114,13 @@ def description(model: Path) -> dict[str, Any]:
         else:
             own = model.with_suffix(".json")
             text = (own if model.is_file() and own.exists() else _run_directory(model) / "model.json").read_bytes()
-        saved = json.loads(text)
+        saved = _parsed(text)
         return saved if isinstance(saved, dict) and "target" in saved else {}
     except (OSError, ValueError, StopIteration, zipfile.BadZipFile):
         return {}
+
+
+_parsed = lru_cache(maxsize=4)(json.loads)
 
 
 def untimed(saved: Mapping[str, Any]) -> set[str]:

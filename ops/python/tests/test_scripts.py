@@ -3,9 +3,11 @@ import datetime
 import io
 import json
 import os
+import shutil
 import signal
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import numpy
@@ -208,6 +210,58 @@ def test_a_dataframe_trains_tabular_and_its_predictions_have_its_index_and_equal
     expected = pandas.read_csv(io.StringIO(printed)).iloc[:, -3:].set_axis(new.index)
     expected = expected.astype({"probability no": "float32", "probability yes": "float32"})
     pandas.testing.assert_frame_equal(predicted, expected, check_exact=True)
+
+
+def save_line(directory, slope):
+    """Writes a model that predicts slope · x."""
+    shutil.copytree("line", directory, dirs_exist_ok=True)
+    numpy.save(Path(directory, "model.npy"), numpy.array([slope, 0], "f4"))
+
+
+def test_one_jvm_serves_threads_forks_errors_and_replaced_models_and_ends_when_python_is_killed():
+    rows = pandas.DataFrame({"x": numpy.arange(50.0), "y": numpy.arange(50) / 3})
+    rows.to_csv("rows.csv", index=False)
+    starling.simulate("rows.csv?scale=none", task="regression", model="linear", learners=1, updates=1, out="line",
+                      **QUICK)
+    save_line("mine", 2)
+    model = starling.Model("mine")
+
+    def predicted(x):
+        return model.predict(pandas.DataFrame({"x": [x]})).prediction[0]
+
+    assert predicted(3) == 6
+    first = starling._server._server
+    with ThreadPoolExecutor(4) as threads:
+        assert list(threads.map(predicted, range(20))) == list(range(0, 40, 2))
+    with pytest.raises(starling.StarlingError, match="^--threshold must be a probability"):
+        model.predict(rows, threshold=7)
+    save_line("mine", 5)
+    assert predicted(3) == 15 and model.evaluate(rows.assign(y=5 * rows.x))["loss"] == 0
+
+    read, write = os.pipe()
+    if (child := os.fork()) == 0:
+        try:
+            signal.signal(signal.SIGHUP, signal.SIG_IGN)  # as nohup does
+            answer, own = predicted(7), starling._server._server
+            os.write(write, json.dumps([answer, own._process.pid, str(own.folder)]).encode())
+        finally:
+            os.kill(os.getpid(), signal.SIGKILL)
+    os.close(write)
+    with open(read) as pipe:
+        answer, shell, folder = json.load(pipe)
+    os.waitpid(child, 0)
+    assert answer == 35 and shell != first._process.pid
+    until(lambda: has_ended(shell) and not Path(folder).exists())  # The shell waits for its JVM.
+    assert predicted(1) == 5 and starling._server._server is first and not any(first.folder.iterdir())
+
+
+def test_a_prediction_after_a_crash_of_the_jvm_starts_another(launcher):
+    launcher("echo 'no memory' >&2; echo >> starts; exit 9")
+
+    for _ in range(2):
+        with pytest.raises(starling.StarlingError, match="^starling predict ended with exit code 9\nno memory"):
+            starling.Model("run").predict("a.csv")
+    assert Path("starts").read_text() == "\n\n"
 
 
 def test_default_labels_bins_periods_and_mixed_objects_train_and_text_labels_come_back():

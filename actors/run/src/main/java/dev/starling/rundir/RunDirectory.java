@@ -338,6 +338,11 @@ public final class RunDirectory {
     inPlace(file, unfinished -> Platform.writeDurably(unfinished, ByteBuffer.wrap(bytes)));
   }
 
+  /** Writes a plot atomically. Unlike the numbers that it shows, it does not wait for the disk. */
+  public void writePlot(String name, String extension, byte[] bytes) {
+    inPlace(plot(name, extension), unfinished -> Files.write(unfinished, bytes));
+  }
+
   private interface Contents {
     void writeTo(Path file) throws IOException;
   }

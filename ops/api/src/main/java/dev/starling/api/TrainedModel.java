@@ -25,6 +25,7 @@ public final class TrainedModel {
   private final SavedModel saved;
   private final SampleFeatures features;
   private final Optional<Threshold> threshold;
+  private final PredictorPool predictors;
 
   TrainedModel(SavedModel saved) {
     this(saved, Optional.empty());
@@ -34,6 +35,7 @@ public final class TrainedModel {
     this.saved = saved;
     features = new SampleFeatures(saved.description().data());
     this.threshold = threshold;
+    predictors = new PredictorPool(saved);
   }
 
   /**
@@ -117,22 +119,24 @@ public final class TrainedModel {
    */
   public Prediction predict(Map<String, ?> cells) {
     DataSet sample = features.of(cells);
-    try (Predictor predictor = new Predictor(saved.description(), saved.theta())) {
-      predictor.decideBy(threshold);
-      predictor.take(sample);
-      if (!predictor.classifies()) {
-        return new Prediction("", Map.of(), predictor.number(0));
-      }
-      Map<String, Double> probabilities = new LinkedHashMap<>();
-      IntStream.range(0, predictor.classes().size())
-          .boxed()
-          .sorted(Comparator.comparingDouble(which -> -predictor.probability(0, which)))
-          .forEach(
-              which ->
-                  probabilities.put(
-                      predictor.classes().get(which), (double) predictor.probability(0, which)));
-      return new Prediction(predictor.label(0), probabilities, Double.NaN);
+    return predictors.apply(predictor -> predict(sample, predictor));
+  }
+
+  private Prediction predict(DataSet sample, Predictor predictor) {
+    predictor.decideBy(threshold);
+    predictor.take(sample);
+    if (!predictor.classifies()) {
+      return new Prediction("", Map.of(), predictor.number(0));
     }
+    Map<String, Double> probabilities = new LinkedHashMap<>();
+    IntStream.range(0, predictor.classes().size())
+        .boxed()
+        .sorted(Comparator.comparingDouble(which -> -predictor.probability(0, which)))
+        .forEach(
+            which ->
+                probabilities.put(
+                    predictor.classes().get(which), (double) predictor.probability(0, which)));
+    return new Prediction(predictor.label(0), probabilities, Double.NaN);
   }
 
   /**

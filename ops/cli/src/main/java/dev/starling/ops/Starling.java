@@ -75,12 +75,13 @@ public final class Starling implements Runnable {
     FullHeap heap = FullHeap.watched();
     try {
       Signals.bringTo(interruption);
-      code =
-          run(
-              args,
-              Console.of(
-                  out, err, CommandLine.Help.Ansi.AUTO::enabled, StandardOutput.takesErrors()),
-              interruption);
+      Console console =
+          Console.of(out, err, CommandLine.Help.Ansi.AUTO::enabled, StandardOutput.takesErrors());
+      if (args.length == 3 && args[0].equals(CommandServer.NAME)) {
+        CommandServer.serve(args, console, interruption);
+      } else {
+        code = run(args, console, interruption);
+      }
     } catch (Throwable fault) {
       code = OneLineErrors.report(fault, new PrintWriter(err, true, StandardCharsets.UTF_8), false);
     } finally {

@@ -13,10 +13,14 @@ import java.util.function.Consumer;
  */
 public interface PredictionInput {
   /** Returns the column names, in order. */
-  List<String> columns();
+  default List<String> columns() {
+    return List.of();
+  }
 
   /** Returns what was inferred about the input format, one line each. */
-  List<String> notes();
+  default List<String> notes() {
+    return List.of();
+  }
 
   /**
    * Passes every row to {@code sink} once, in order and on the calling thread.
@@ -47,6 +51,27 @@ public interface PredictionInput {
    */
   default List<String> warnings() {
     return List.of();
+  }
+
+  /** Returns these rows without their original cells. */
+  default PredictionInput withoutColumns() {
+    PredictionInput whole = this;
+    return new PredictionInput() {
+      @Override
+      public void forEachBlock(Consumer<Block> sink) {
+        whole.forEachBlock(block -> sink.accept(new Block(block.rows(), List.of())));
+      }
+
+      @Override
+      public List<String> notes() {
+        return whole.notes();
+      }
+
+      @Override
+      public List<String> warnings() {
+        return whole.warnings();
+      }
+    };
   }
 
   /**

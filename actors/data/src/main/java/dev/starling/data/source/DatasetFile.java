@@ -12,6 +12,7 @@ import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
 import dev.starling.data.sample.HoldOut;
 import dev.starling.data.sample.PredictionInput;
+import dev.starling.data.sample.PredictionInput.Block;
 import dev.starling.data.text.DataFile;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -20,7 +21,6 @@ import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -134,22 +134,8 @@ final class DatasetFile {
   static PredictionInput input(SourceSpec source, DataSchema known) {
     DatasetFile file = new DatasetFile(source, known);
     int rows = file.header.rows();
-    return new PredictionInput() {
-      @Override
-      public List<String> columns() {
-        return List.of();
-      }
-
-      @Override
-      public List<String> notes() {
-        return List.of();
-      }
-
-      @Override
-      public void forEachBlock(Consumer<Block> sink) {
+    return sink ->
         sink.accept(new Block(file.samples("", range(0, rows), 0, new float[rows]), List.of()));
-      }
-    };
   }
 
   private DataSchema schema() {

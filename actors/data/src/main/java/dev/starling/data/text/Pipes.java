@@ -58,6 +58,11 @@ public final class Pipes {
     }
   }
 
+  /** Deletes the copies of all pipes, which nothing may be reading. */
+  public static void releaseAll() {
+    COPIES.keySet().forEach(Pipes::release);
+  }
+
   /** Opens the content of a pipe from its start. The first call blocks until the pipe ends. */
   static InputStream open(Path pipe) throws IOException {
     try {

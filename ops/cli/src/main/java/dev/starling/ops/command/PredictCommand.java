@@ -94,6 +94,9 @@ public final class PredictCommand extends BaseCommand implements Callable<Intege
       description = "The code of a PyTorch model, as for 'starling train'.")
   private String code;
 
+  @Option(names = "--only-predictions", description = "Leaves out the columns of the input.")
+  private boolean isWithoutInput;
+
   @Option(names = "--quiet", description = "Prints no progress.")
   private boolean quiet;
 
@@ -139,7 +142,7 @@ public final class PredictCommand extends BaseCommand implements Callable<Intege
               .formatted(code, model, saved.description().model()));
     }
     Optional<Threshold> decision = decision(saved);
-    PredictionInput input = input(saved);
+    PredictionInput input = isWithoutInput ? input(saved).withoutColumns() : input(saved);
     input.notes().forEach(console::note);
     target.flatMap(format::warningOn).ifPresent(console::note);
     format.warningOnNames(input.columns(), saved.description().classes()).ifPresent(console::note);

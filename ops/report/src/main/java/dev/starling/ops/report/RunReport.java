@@ -33,12 +33,8 @@ public final class RunReport implements ReportWriter {
     Optional<ModelSections> model = Optional.ofNullable(input.model()).map(ModelSections::new);
     model.ifPresent(sections -> plots.addAll(sections.plots()));
     // The first plot is drawn alone: Java 2D can deadlock if two threads initialize its classes.
-    plots.stream().limit(1).forEach(plot -> new Rendered(plot).write(directory));
-    // Other plots are drawn while this thread waits for the disk.
-    Parallel.<Rendered>inOrder(
-        plots.size(),
-        tasks -> plots.stream().skip(1).forEach(plot -> tasks.accept(() -> new Rendered(plot))),
-        plot -> plot.write(directory));
+    plots.stream().limit(1).forEach(plot -> write(directory, plot));
+    Parallel.forEach(Math.max(0, plots.size() - 1), i -> write(directory, plots.get(i + 1)));
     directory.write(directory.report(), HtmlReport.render(input, plots, model));
   }
 
@@ -56,20 +52,8 @@ public final class RunReport implements ReportWriter {
     }
   }
 
-  private static final class Rendered {
-    final String name;
-    final byte[] svg;
-    final byte[] png;
-
-    Rendered(Plot plot) {
-      name = plot.name();
-      svg = plot.toSvg().getBytes(StandardCharsets.UTF_8);
-      png = plot.toPng();
-    }
-
-    void write(RunDirectory directory) {
-      directory.write(directory.plot(name, "svg"), svg);
-      directory.write(directory.plot(name, "png"), png);
-    }
+  private static void write(RunDirectory directory, Plot plot) {
+    directory.writePlot(plot.name(), "svg", plot.toSvg().getBytes(StandardCharsets.UTF_8));
+    directory.writePlot(plot.name(), "png", plot.toPng());
   }
 }
