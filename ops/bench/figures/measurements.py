@@ -164,21 +164,6 @@ class MillionLearners:
         return [{**usage, "events": float(read_csv(session.folder / "sweep" / "rows.csv")[0]["gossip_events"])}]
 
 
-class Prediction:
-    """Five starts of `predict` for one row."""
-
-    def describe(self) -> str:
-        return "`predict` of one row with a model of two features, five times"
-
-    def take(self, session: Session, quick: bool) -> list[Record]:
-        rows = "".join(f"{row % 7},{row % 5},{'oak' if row % 7 > 3 else 'fir'}\n" for row in range(200))
-        (session.folder / "plants.csv").write_text("height,width,kind\n" + rows)
-        (session.folder / "new.csv").write_text("height,width\n3,1\n")
-        session.run("simulate --data plants.csv --learners 2 --updates 20 --no-baselines --set output.report=false"
-                    " --out run")
-        return [session.run("predict run new.csv") for _ in range(1 if quick else 5)]
-
-
 class Archive:
     """The size of the archive for x86-64 that the build has left."""
 
@@ -296,13 +281,11 @@ MEASUREMENTS: dict[str, tuple[Measurement, float]] = {
     "killed": (ClusterRun(Run("train --no-baselines", *FORTY_EIGHT), signal.SIGKILL), 120),
     "million": (MillionLearners(), 120),
     "default-run": (Run("train", "", "--learners 2 --updates 20", seeds=(7, 8, 9)), 120),
-    "start": (Bench("start", "", "--rounds 3"), 90),
     "thousand": (Run("train --model softmax --split iid --update-rate 1 --no-baselines --set versions.full-up-to=512"
                      " --set measuring.evaluation=10s --set measuring.grid=100ms",
                      "--learners 1000 --seconds 15", "--learners 4 --seconds 2", java_options="-Xmx1g"), 90),
     "simulated-1000": (Run("simulate --model softmax --gossip-rate 1000 --no-baselines",
                            "--learners 1000 --updates 200", "--learners 4 --updates 5"), 60),
-    "predict": (Prediction(), 60),
     "checkpoint": (Run("train --model mlp:384 --split iid --update-rate 10 --no-baselines --set checkpoint.dir=saved"
                        " --set checkpoint.interval=100ms", "--learners 8 --seconds 6", "--learners 2 --seconds 1"), 60),
     "idle": (IdleNode(), 60),

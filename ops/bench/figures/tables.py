@@ -179,16 +179,13 @@ def learning(results: Results) -> Table:
 
 
 def footprint(results: Results) -> Table:
-    def row(title: str, name: str, key: str, form: Callable[[float], str], case: int | None = None) -> list[str]:
-        it = Measured.of(results, name, case)
+    def row(title: str, name: str, key: str, form: Callable[[float], str]) -> list[str]:
+        it = Measured.of(results, name)
         return [title, it.median(key).text(form), it.label]
 
     return [
         ["Quantity", "Result", "Measurement"],
         row("the archive for Linux on x86-64", "archive", "bytes", size),
-        row("help text, which is generated at build time", "start", OWN, seconds, case=0),
-        row("time from `train` to every learner's first update", "start", OWN, seconds, case=1),
-        row("inference for one row, mostly class loading", "predict", "wallSeconds", seconds),
         row("1,000 learners in one JVM: heap per learner", "thousand", "memory.heapBytesPerLearner", size),
         row("off-heap memory per learner in that run", "thousand", "memory.offHeapBytesPerLearner", size),
         row("Aeron log buffers per learner in that run", "thousand", "memory.logBytesPerLearner", size),

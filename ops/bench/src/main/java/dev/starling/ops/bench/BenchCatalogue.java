@@ -9,9 +9,7 @@ import dev.starling.ops.bench.nodes.TransferBenchmark;
 import dev.starling.ops.bench.nodes.UdpTransferBenchmark;
 import dev.starling.ops.bench.simulation.GrowthBenchmark;
 import dev.starling.ops.bench.simulation.VersionEngineBenchmark;
-import dev.starling.ops.bench.simulation.VirtualTimeBenchmark;
 import dev.starling.ops.bench.training.LeNetBenchmark;
-import dev.starling.ops.bench.training.NodeBenchmark;
 import dev.starling.ops.bench.training.SgdBenchmark;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -24,13 +22,10 @@ final class BenchCatalogue {
           new UdpTransferBenchmark(),
           new LanTransferBenchmark(),
           new GossipBenchmark(),
-          new NodeBenchmark(),
           new SgdBenchmark(),
           new LeNetBenchmark(),
-          new VirtualTimeBenchmark(),
           new VersionEngineBenchmark(),
           new GrowthBenchmark(),
-          new StartBenchmark(),
           new LanBenchmark(),
           new ScalingBenchmark());
 

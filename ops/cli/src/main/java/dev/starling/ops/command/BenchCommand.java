@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
           + " of two cores, two JVMs, two machines (with root) and PyTorch (if installed).",
       ""
     },
-    footer = {"", "Examples:", "  starling bench", "  starling bench virtual-time --rounds 9"})
+    footer = {"", "Examples:", "  starling bench", "  starling bench growth --rounds 9"})
 public final class BenchCommand extends BaseCommand implements Callable<Integer> {
   private static final String LIST = "list";
 

@@ -94,7 +94,8 @@ public final class PredictCommand extends BaseCommand implements Callable<Intege
       description = "The code of a PyTorch model, as for 'starling train'.")
   private String code;
 
-  @Option(names = "--only-predictions", description = "Leaves out the columns of the input.")
+  /** For the Python package, which has the input's columns already. */
+  @Option(names = "--only-predictions", hidden = true)
   private boolean isWithoutInput;
 
   @Option(names = "--quiet", description = "Prints no progress.")

@@ -24,7 +24,7 @@ import org.agrona.IoUtil;
 public final class OutputFile {
   /** The columns that follow those of the input, in a header or in the first JSON object. */
   private static final Pattern ADDED_COLUMNS =
-      Pattern.compile("(^|[,;{])\"?prediction_*(\":|$|[,;]\"?probability )");
+      Pattern.compile("[,;]\"?prediction_*(\":|$|[,;]\"?probability )");
 
   private OutputFile() {}
 

@@ -1,5 +1,4 @@
 /**
- * Benchmarks in virtual time: the simulator, the staleness-only simulator, and growth with the
- * number of learners.
+ * Benchmarks in virtual time: the staleness-only simulator, and growth with the number of learners.
  */
 package dev.starling.ops.bench.simulation;

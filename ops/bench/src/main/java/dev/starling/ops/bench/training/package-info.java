@@ -1,2 +1,2 @@
-/** Benchmarks of training in one JVM: SGD steps alone, and learners on a lane. */
+/** Benchmarks of a learner's SGD steps. */
 package dev.starling.ops.bench.training;
