@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import contextlib
 import ctypes
+import functools
 import gc
 import inspect
 import io
@@ -86,9 +87,11 @@ class Session(BaseSession):
         return lambda output, target: loss(output, target, **more)
 
     def bind(self, _: bytes) -> None:
-        theta, gradient, inputs, self._targets, self._weights, predictions = (
+        theta, gradient, inputs, targets, self._weights, predictions = (
             torch.frombuffer(memory, dtype=torch.float32) for memory in self.shared)
         self._rows = inputs.view(-1, *self._shape)
+        # Slicing takes a twentieth of a small model's step. The user's code gets aliases, which it may reshape.
+        self._batch = functools.lru_cache(4)(lambda rows: (self._rows[:rows], targets[:rows]))
         self._predictions = predictions.view(-1, max(1, self._classes))
         self._one = torch.ones((), device=self._device)
         modules = list(self._module.modules())
@@ -208,9 +211,10 @@ class Session(BaseSession):
         return tensor if self._device is None else tensor.to(self._device)
 
     def _forward(self, rows: int) -> Any:
+        features = self._batch(rows)[0]
         if self._samples is None:
-            return self._module(self._on_device(self._rows[:rows]))
-        return self._module(*self._samples.inputs(self._rows[:rows, _ROW_FEATURE].long(), self._device))
+            return self._module(self._on_device(features.detach()))
+        return self._module(*self._samples.inputs(features[:, _ROW_FEATURE].long(), self._device))
 
     def _scores(self, output: Any, rows: int) -> torch.Tensor:
         """Returns the logits, or the predicted numbers, with a row per sample."""
@@ -233,7 +237,7 @@ class Session(BaseSession):
         return width == 1 or self._own_loss is not None
 
     def _loss(self, output: Any, rows: int, is_weighted: bool) -> torch.Tensor:
-        scores, targets = self._scores(output, rows), self._on_device(self._targets[:rows])
+        scores, targets = self._scores(output, rows), self._on_device(self._batch(rows)[1])
         is_softmax = self._classes > 0 and scores.shape[1] == self._classes
         if is_softmax:
             targets = targets.long()
@@ -243,8 +247,7 @@ class Session(BaseSession):
             targets = targets.view(scores.shape)
         functional, reduction = torch.nn.functional, "none" if is_weighted else "mean"
         if self._own_loss is not None:
-            if self._samples is not None:
-                targets = targets.view(rows, *self._samples.label_shape)
+            targets = targets.detach() if self._samples is None else targets.view(rows, *self._samples.label_shape)
             check: Any = contextlib.nullcontext() if self._is_loss_checked or rows == 1 else _BroadcastCheck(targets)
             with check:
                 loss = self._own_loss(output, targets)
