@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.ModelDistance;
@@ -30,6 +31,11 @@ final class Scoring {
   private final EvaluatedModels models;
   private final int[] scored;
 
+  /** The steps of all learners between two evaluations; 0 if every row has an evaluation. */
+  private final long stepsPerEvaluation;
+
+  private long dueSteps;
+
   Scoring(
       RunAssembly assembly,
       Workspace workspace,
@@ -46,6 +52,11 @@ final class Scoring {
       cluster.host(id).validateOn(assembly, workspace);
     }
     scored = draw(cluster.size(), selectsByRows ? cluster.size() : most, run.seed());
+    boolean decidesResult = BestModel.isKeptIn(run) || run.limits().untilAccuracy() > 0;
+    stepsPerEvaluation =
+        run.measuring().limitsEvaluation() && !decidesResult
+            ? (long) scored.length * assembly.data().validation().size() / run.steps().batch()
+            : 0;
   }
 
   /** Validates the initial models, and from then on each learner as it steps. */
@@ -67,8 +78,18 @@ final class Scoring {
     return cluster.learner(id).state() == LearnerState.QUARANTINED;
   }
 
+  /**
+   * Returns whether the learners have trained on as many samples as an evaluation scores. A node
+   * limits the time of its evaluations, but a simulation must not depend on the machine's speed.
+   */
+  boolean isDue() {
+    return cluster.counters().get(LearnerCounter.STEPS) >= dueSteps;
+  }
+
   /** Evaluates the current models. Diverged learners, and those without a model, score NaN. */
   ScoredModels score() {
+    dueSteps =
+        stepsPerEvaluation == 0 ? 0 : cluster.counters().get(LearnerCounter.STEPS) + stepsPerEvaluation;
     List<LearnerScore> scores = new ArrayList<>();
     ModelDistance disagreement = new ModelDistance(workspace.parameters());
     for (int id : scored) {

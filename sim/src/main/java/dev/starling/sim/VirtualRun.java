@@ -132,6 +132,9 @@ public final class VirtualRun {
       }
       if (isOver || cluster.nowNs() >= nextRowNs) {
         nextRowNs = cluster.nowNs() + evaluationNs;
+        if (isOver || listener.isInterrupted() || scoring.isDue()) {
+          evaluate();
+        }
         exit = measure(halted);
       }
     }
@@ -140,11 +143,14 @@ public final class VirtualRun {
     return outcome(exit);
   }
 
-  /** Adds a row, and returns the reason to end the run; null if it continues. */
-  private RunEnd measure(boolean halted) {
+  private void evaluate() {
     ScoredModels scored = scoring.score();
     statistics.add(NODE, scored, assembly.data().validation().size());
     listener.onScored(cluster, scored.scores());
+  }
+
+  /** Adds a row with the latest scores, and returns the reason to end the run; null if it continues. */
+  private RunEnd measure(boolean halted) {
     RunProgress progress = report(!meter.isClosed());
     meter.window().sample(progress.achieved());
     MetricsRow row = MetricsRow.of(progress, run, MetricsRow.Memory.NONE);

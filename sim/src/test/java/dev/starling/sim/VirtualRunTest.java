@@ -98,6 +98,23 @@ class VirtualRunTest {
   }
 
   @Test
+  void shouldByDefaultScoreNoMoreSamplesThanItTrainsOnAndEndWithTheSameModels() {
+    String paced =
+        "data.source=digits run.learners=4 run.updates=400 steps.batch=4 clock.kind=paced ";
+    VirtualOutcome limited = Configured.run(paced + "measuring.evaluation=auto");
+    VirtualOutcome stated = Configured.run(paced + "measuring.evaluation=250ms");
+    long validationSamples = limited.learners().get(0).validation().samples();
+
+    assertThat(limited.parameterHash()).isEqualTo(stated.parameterHash());
+    assertThat(limited.metrics()).hasSameSizeAs(stated.metrics());
+    assertThat(limited.metrics().stream().map(MetricsRow::loss).distinct().count())
+        .as("the first and the last evaluation are extra")
+        .isBetween(4L, 2 + 400 * 4 / validationSamples);
+    int last = stated.metrics().size() - 1;
+    assertThat(limited.metrics().get(last)).isEqualTo(stated.metrics().get(last));
+  }
+
+  @Test
   void shouldHaveTheTraceOfEveryMachine() {
     // Computed once with this code on JDK 17, and the same on JDK 25.
     VirtualOptions options = VirtualOptions.DEFAULT.withNetwork(FAULTY);
