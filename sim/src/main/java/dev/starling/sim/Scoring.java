@@ -89,7 +89,9 @@ final class Scoring {
   /** Evaluates the current models. Diverged learners, and those without a model, score NaN. */
   ScoredModels score() {
     dueSteps =
-        stepsPerEvaluation == 0 ? 0 : cluster.counters().get(LearnerCounter.STEPS) + stepsPerEvaluation;
+        stepsPerEvaluation == 0
+            ? 0
+            : cluster.counters().get(LearnerCounter.STEPS) + stepsPerEvaluation;
     List<LearnerScore> scores = new ArrayList<>();
     ModelDistance disagreement = new ModelDistance(workspace.parameters());
     for (int id : scored) {

@@ -149,7 +149,9 @@ public final class VirtualRun {
     listener.onScored(cluster, scored.scores());
   }
 
-  /** Adds a row with the latest scores, and returns the reason to end the run; null if it continues. */
+  /**
+   * Adds a row with the latest scores, and returns the reason to end the run; null if it continues.
+   */
   private RunEnd measure(boolean halted) {
     RunProgress progress = report(!meter.isClosed());
     meter.window().sample(progress.achieved());

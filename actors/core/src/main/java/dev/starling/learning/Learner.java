@@ -298,6 +298,12 @@ public final class Learner implements LearnerView, AutoCloseable {
       gossip.onTick(busy, nowNs);
       if (!busy) {
         turnToAPeer(nowNs, effects);
+        if (timer.awaitsSilentPeers()) {
+          // Copies of one model would pile up at a stalled peer, and then erase its own steps. The
+          // next update or received model starts the clock again.
+          gossip.disarm();
+          return;
+        }
       }
     }
     if (state.isActive()) {

@@ -114,7 +114,7 @@ record LearnerParts(
         initialised(task, RandomStream.named(seed, "init", settings.commonInit() ? 0 : id));
     averaging.resetTo(theta);
     StalenessBound bound =
-        new StalenessBound(settings, topology.size(), method.mixingPeriod(), versions, peers);
+        new StalenessBound(settings, topology, method.mixingPeriod(), versions, peers);
     UpdateTimer timer =
         new UpdateTimer(
             new UpdateClock(settings.updates().pace(), streams.named("update-clock")),

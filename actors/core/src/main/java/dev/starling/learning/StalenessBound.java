@@ -3,7 +3,9 @@ package dev.starling.learning;
 import dev.starling.gossiprate.GossipPlan;
 import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.learning.mixing.LivePeers;
+import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
+import dev.starling.topology.Topology;
 import dev.starling.version.VersionVector;
 import java.util.function.IntPredicate;
 
@@ -27,6 +29,13 @@ import java.util.function.IntPredicate;
  * #STALL_LENGTHS} updates, times the staleness target if that is above 1, and times the
  * controller's update length. Where learners push to other machines, the lead applies between
  * machines too.
+ *
+ * <p>The large lead of few learners tolerates versions that are old by chance. It would also let
+ * stalling lanes take turns, each with up to twice the lead in updates on one partition. With
+ * pushes on the complete graph, a learner that has used up such a lead therefore expects more
+ * stalls: it then also waits whenever it has received nothing for a quarter of the lead. Chance
+ * causes such gaps too, at a cost of about 5 % of the time, so this lasts only for {@value
+ * #CAUTIOUS_LEADS} times the lead.
  */
 final class StalenessBound {
   /**
@@ -47,6 +56,11 @@ final class StalenessBound {
    */
   private static final long STALL_LENGTHS = 16;
 
+  /** The allowed lead over the number of updates that a learner may make without a push. */
+  private static final int LEAD_PER_SILENCE = 4;
+
+  private static final int CAUTIOUS_LEADS = 64;
+
   private final VersionVector versions;
   private final LivePeers peers;
   private final IntPredicate isLive;
@@ -58,6 +72,14 @@ final class StalenessBound {
   /** The allowed lead before the plan's factor; 0 for no bound. */
   private final int leadUpdates;
 
+  /** The allowed updates without a push, before the plan's factors; 0 for no bound. */
+  private final long silentUpdates;
+
+  private long updatesSincePush;
+
+  /** The updates for which {@link #silentUpdates} still applies. */
+  private long cautiousUpdates;
+
   private GossipPlan plan = GossipPlan.NONE;
 
   /** Own updates since the last move between machines; negative before the first move. */
@@ -65,7 +87,7 @@ final class StalenessBound {
 
   StalenessBound(
       LearnerSettings settings,
-      int learners,
+      Topology topology,
       int mixingPeriod,
       VersionVector versions,
       LivePeers peers) {
@@ -75,10 +97,16 @@ final class StalenessBound {
     isLiveNeighbour = learner -> plan.isNeighbour(learner) && peers.contains(learner);
     hasUpdateLimit = settings.updates().limit() > 0;
     skipsUpdates = settings.objective().frequency() < 1;
-    versionAge = versionAge(settings, learners, mixingPeriod);
+    versionAge = versionAge(settings, topology.size(), mixingPeriod);
     // A diverged learner that stays out would hold up all others for good.
     int lead = settings.divergence().restartsFromPush() ? settings.updates().lead() : 0;
     leadUpdates = (int) Math.ceil(lead * versionAge);
+    // Two updates without a push are common, so a small lead gets no second bound.
+    boolean boundsSilence =
+        lead > 2 * LEAD_PER_SILENCE
+            && topology.isComplete()
+            && settings.gossip().protocol() == GossipSettings.Protocol.PUSH;
+    silentUpdates = boundsSilence ? (long) Math.ceil(lead * versionAge / LEAD_PER_SILENCE) : 0;
   }
 
   /** Returns whether known versions show a lead under the run's protocol and gossip rate. */
@@ -96,6 +124,15 @@ final class StalenessBound {
 
   void onOwnUpdate() {
     updatesSinceMove += updatesSinceMove < 0 ? 0 : 1;
+    updatesSincePush++;
+    cautiousUpdates--;
+    if (silentUpdates > 0 && (isSilentFor(leadUpdates) || isExceeded(1))) {
+      cautiousUpdates = (long) CAUTIOUS_LEADS * leadUpdates;
+    }
+  }
+
+  void onPush() {
+    updatesSincePush = 0;
   }
 
   /** Records a move between machines, which shows that they have not stalled. */
@@ -108,7 +145,17 @@ final class StalenessBound {
   }
 
   boolean isExceeded() {
-    return isEnabled() && isExceeded(1);
+    return isEnabled() && (isExceeded(1) || arePeersSilent());
+  }
+
+  boolean arePeersSilent() {
+    return cautiousUpdates > 0 && isSilentFor(silentUpdates);
+  }
+
+  private boolean isSilentFor(long updates) {
+    return !plan.isLocal()
+        && peers.count() > 1
+        && updatesSincePush >= updates * plan.leadFactor() * plan.updateLength();
   }
 
   /** Returns the time after which a learner that exceeds the bound makes one more update anyway. */

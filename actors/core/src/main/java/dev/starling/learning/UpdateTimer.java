@@ -114,8 +114,13 @@ final class UpdateTimer {
     }
   }
 
+  boolean awaitsSilentPeers() {
+    return awaitsStragglers && bound.arePeersSilent();
+  }
+
   /** Ends the wait for stragglers if a newly mixed model shows that they have caught up. */
   void onVersionsAdvanced(long nowNs, LearnerEffects effects) {
+    bound.onPush();
     if (awaitsStragglers && !bound.isExceeded()) {
       awaitsStragglers = false;
       if (!awaitsPush) {

@@ -124,6 +124,26 @@ class StalenessBoundTest {
     }
   }
 
+  @Test
+  void shouldWaitAndPushOnlyOnceAfterALargeLeadWithoutAPushAndThenAfterAQuarterOfIt() {
+    started(
+        withLeadOfTwo(0).withUpdates(new UpdateSettings(1, 0, false, UpdatePace.NATURAL, 16)), 2);
+    step(15, SECOND, SECOND);
+    step(1, SECOND, SECOND + StalenessBound.MIN_WAIT_NS);
+    for (int tick = 0; tick < 3; tick++) {
+      learner.onGossipTick(SECOND, effects);
+    }
+    learner.onPushSent(Offer.SENT, SECOND, effects);
+    assertThat(effects.pushes).hasSize(1);
+    assertThat(learner.gossip().isArmed()).isFalse();
+
+    hear(1, 16);
+    assertThat(effects.stepAtNs).isEqualTo(SECOND + 9);
+    assertThat(learner.gossip().isArmed()).isTrue();
+    step(3, SECOND + 9, SECOND + 9);
+    step(1, SECOND + 9, SECOND + 9 + StalenessBound.MIN_WAIT_NS);
+  }
+
   private void step(int updates, long nowNs, long nextNs) {
     for (int update = 1; update <= updates; update++) {
       learner.onStep(nowNs, effects);

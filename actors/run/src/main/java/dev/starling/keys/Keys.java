@@ -525,7 +525,8 @@ public final class Keys {
           .help(
               "Staleness bound, as in SSP: updates by which a learner with a natural clock"
                   + " may be ahead of a third of the others before it waits, 10 to 320 ms at a time.",
-              "0, or divergence.recovery = stay-out, removes the bound, which favours the"
+              "Above 8, a learner that has reached it also waits, for a while, after a quarter as many updates without a push."
+                  + " 0, or divergence.recovery = stay-out, removes the bound, which favours the"
                   + " fastest learners' data.")
           .auto(
               "2",
@@ -702,8 +703,9 @@ public final class Keys {
           .auto(
               "250ms",
               "250ms, or as much longer as keeps evaluation within a twentieth of a lane's time",
-              "Reports then come every 250ms to 1s, with the latest scores. Simulations and sites"
-                  + " evaluate every 250ms");
+              "Reports then come every 250ms to 1s, with the latest scores. A simulation"
+                  + " evaluates once it has trained on as many samples as an evaluation scores,"
+                  + " unless the scores choose its end or its model. Sites evaluate every 250ms");
 
   public static final Key<Double> GRID =
       duration("measuring.grid", "20ms", "[0.001, 3600]")

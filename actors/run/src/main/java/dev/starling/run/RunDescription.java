@@ -577,7 +577,8 @@ public record RunDescription(
    *
    * @param evaluationSeconds time between two reports, each with an evaluation on the validation
    *     set
-   * @param limitsEvaluation whether evaluations are skipped that would take too much time from training
+   * @param limitsEvaluation whether evaluations are skipped that would take too much time from
+   *     training
    * @param gridSeconds time between two samples of the exact staleness
    * @param windowSeconds window over which staleness is averaged to decide whether it has settled
    * @param emaDecay see {@link EvaluationSettings}
