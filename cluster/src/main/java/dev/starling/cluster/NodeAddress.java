@@ -17,7 +17,6 @@ public final class NodeAddress {
     this.self = self;
   }
 
-  /** Returns the address of the node that hosts {@code actor}. */
   public Address of(ActorRef<?> actor) {
     Address address = actor.path().address();
     return address.hasLocalScope() ? self : address;

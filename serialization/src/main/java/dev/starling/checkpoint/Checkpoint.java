@@ -31,7 +31,6 @@ public final class Checkpoint {
     return new Checkpoint(whole);
   }
 
-  /** Returns the run's identifier. */
   public long run() {
     return image.getLong(CheckpointLayout.RUN);
   }

@@ -92,7 +92,6 @@ final class VirtualSlot implements LearnerEffects {
     return learner == null;
   }
 
-  /** Returns the next incarnation. */
   int incarnation() {
     return incarnation;
   }

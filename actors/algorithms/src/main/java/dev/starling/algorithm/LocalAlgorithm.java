@@ -63,7 +63,6 @@ public abstract class LocalAlgorithm implements Optimizer {
     return isUnderWay;
   }
 
-  /** Returns the wrapped optimizer. */
   protected final Optimizer local() {
     return local;
   }

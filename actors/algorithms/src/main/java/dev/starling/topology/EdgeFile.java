@@ -29,7 +29,6 @@ final class EdgeFile {
     this.learners = learners;
   }
 
-  /** Reads undirected edges. */
   static Topology undirected(GraphRequest request) {
     return read(request, false);
   }

@@ -39,7 +39,6 @@ public interface Optimizer extends AutoCloseable {
   /** Clears the state after the model has been replaced. */
   void reset();
 
-  /** Writes the optimizer state. */
   void save(StateWriter out);
 
   /** Restores the state saved by an optimizer with the same settings and parameter count. */

@@ -41,7 +41,6 @@ public final class NodeMeasurements {
     add(NodeSum.ENCODING_NS, ns);
   }
 
-  /** Records one of the {@link NodeSum#EXCHANGES}. */
   public void addExchange(long durationNs, long transferNs) {
     add(NodeSum.EXCHANGES, 1);
     add(NodeSum.EXCHANGE_NS, durationNs);

@@ -99,7 +99,6 @@ final class UpdateProcess implements AutoCloseable {
     follow(GossipPlan.NONE);
   }
 
-  /** Records that this learner's run starts now. */
   void start(long nowNs) {
     startedNs = nowNs;
   }

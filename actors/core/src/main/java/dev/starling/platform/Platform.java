@@ -43,7 +43,6 @@ public enum Platform {
     return of(System.getProperty(PROPERTY, System.getProperty("os.name")));
   }
 
-  /** Returns the platform for a value of {@code os.name}. */
   static Platform of(String osName) {
     if (osName.startsWith("Linux")) {
       return LINUX;

@@ -61,7 +61,6 @@ public record FeatureColumn(
     this(name, categories, imputedValue, scales, false, null);
   }
 
-  /** Creates a numeric column. */
   public static FeatureColumn ofNumbers(String name, double imputedValue, Scale scale) {
     return new FeatureColumn(name, List.of(), imputedValue, List.of(scale));
   }
@@ -75,7 +74,6 @@ public record FeatureColumn(
     return new FeatureColumn(name, categories, value, scales, isPooled, time, ignoresCase);
   }
 
-  /** Returns the number of features that encode this column. */
   public int features() {
     return scales.size();
   }

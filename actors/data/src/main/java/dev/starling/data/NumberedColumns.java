@@ -53,7 +53,6 @@ public final class NumberedColumns extends AbstractList<FeatureColumn> implement
     return divisors == null ? 1 : divisors[column];
   }
 
-  /** Returns a view of the columns' scales. */
   List<Scale> scales() {
     return new AbstractList<>() {
       @Override

@@ -27,7 +27,6 @@ public record SparseRows(int width, int[] starts, int[] columns, float[] values)
     return starts.length - 1;
   }
 
-  /** Returns the number of stored entries. */
   public int entries() {
     return values.length;
   }

@@ -21,7 +21,6 @@ public record TimeFeatures(DateOrder order, List<Double> periodsSeconds) {
     }
   }
 
-  /** Returns the number of features. */
   public int size() {
     return 1 + 2 * periodsSeconds.size();
   }

@@ -54,7 +54,6 @@ public record GroupView(List<Peer> peers, boolean isSearchOver, long finalMean) 
         peers.stream().filter(isLeftOut.negate()).toList(), isSearchOver, finalMean);
   }
 
-  /** Returns the peers that have joined. */
   List<Peer> members() {
     return peers.stream().filter(Peer::hasModel).toList();
   }

@@ -134,7 +134,6 @@ final class MemberLifecycle {
     return Optional.ofNullable(donorAddress);
   }
 
-  /** Whether the member takes part in exchanges. */
   boolean isExchanging() {
     return isExchanging;
   }

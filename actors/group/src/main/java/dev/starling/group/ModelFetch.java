@@ -32,7 +32,6 @@ final class ModelFetch {
     this.random = random;
   }
 
-  /** Returns the request for the heartbeat. */
   ModelRequest request() {
     return request;
   }

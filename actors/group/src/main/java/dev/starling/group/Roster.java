@@ -137,7 +137,6 @@ public final class Roster {
         .toList();
   }
 
-  /** Returns the addresses of the live peers. */
   public List<String> peerAddresses() {
     return peers.values().stream().map(peer -> peer.identity().address()).toList();
   }

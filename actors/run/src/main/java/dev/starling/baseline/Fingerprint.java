@@ -13,7 +13,6 @@ public final class Fingerprint {
 
   Fingerprint() {}
 
-  /** Returns the fingerprint of a model. */
   public static long of(ParameterVector theta) {
     return of(theta.toArray());
   }

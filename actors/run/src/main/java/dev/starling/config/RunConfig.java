@@ -210,7 +210,6 @@ public final class RunConfig {
     return run;
   }
 
-  /** Returns the run's description with the given id. */
   public RunDescription describe(String runId) {
     return run.withId(runId);
   }

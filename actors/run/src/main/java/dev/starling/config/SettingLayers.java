@@ -110,7 +110,6 @@ final class SettingLayers {
     }
   }
 
-  /** Reads the configuration of a stored run. */
   static Config readStored(RunDirectory directory) {
     return RunMigration.ofRun(resolved(parse(directory.config())));
   }

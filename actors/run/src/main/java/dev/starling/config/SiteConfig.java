@@ -164,7 +164,6 @@ public final class SiteConfig {
     return settings.text(key.name());
   }
 
-  /** Returns the linear model for a target. */
   public static String modelFor(Target target) {
     if (target.isNumber()) {
       return "linear";

@@ -192,7 +192,6 @@ public final class Key<T> {
         };
   }
 
-  /** Returns whether a number is in the key's range. */
   public boolean accepts(double value) {
     return range.contains(value) || (allowsZero && value == 0);
   }

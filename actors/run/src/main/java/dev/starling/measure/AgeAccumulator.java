@@ -8,8 +8,8 @@ package dev.starling.measure;
 final class AgeAccumulator {
   private final UpdateHistory history;
   private final long intervalNs;
-  private final BucketTally ages = new BucketTally(AgeBuckets.COUNT);
-  private final BucketTally row = new BucketTally(AgeBuckets.COUNT);
+  private final BucketAccumulator ages = new BucketAccumulator(AgeBuckets.COUNT);
+  private final BucketAccumulator row = new BucketAccumulator(AgeBuckets.COUNT);
   private double sum;
   private double rowSum;
   private double ownSum;

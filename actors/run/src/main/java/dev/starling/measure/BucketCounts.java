@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
 
 /**
- * A serializable, mergeable snapshot of a {@link BucketTally}. Immutable by convention: the array
+ * A serializable, mergeable snapshot of a {@link BucketAccumulator}. Immutable by convention: the array
  * is not copied.
  *
  * @param counts values per bucket, up to the last non-empty one

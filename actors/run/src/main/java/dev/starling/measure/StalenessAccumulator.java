@@ -16,7 +16,7 @@ final class StalenessAccumulator {
 
   private final Origins origins;
   private final RowBatches batches;
-  private final BucketTally histogram = new BucketTally(StalenessPart.EXACT_BELOW + 1);
+  private final BucketAccumulator histogram = new BucketAccumulator(StalenessPart.EXACT_BELOW + 1);
   private final double[] holderSums;
   private final double[] holderRows;
   private final double[] originSums;
@@ -32,7 +32,7 @@ final class StalenessAccumulator {
 
   private final BitSet live;
   private final BitSet holders;
-  private final BucketTally rowHistogram = new BucketTally(StalenessPart.EXACT_BELOW + 1);
+  private final BucketAccumulator rowHistogram = new BucketAccumulator(StalenessPart.EXACT_BELOW + 1);
   private final double[] rowHolderMean;
   private final long[] rowOriginSum;
   private final int[] rowOriginMax;

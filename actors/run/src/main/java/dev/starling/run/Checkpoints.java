@@ -31,7 +31,6 @@ public record Checkpoints(
   /** Bits of an incarnation that count a learner's restarts within a part; 23 with the part's. */
   private static final int RETURNS_BITS = 12;
 
-  /** Checkpoints disabled. */
   public static final Checkpoints NONE = new Checkpoints("", 10);
 
   public Checkpoints {
@@ -62,7 +61,6 @@ public record Checkpoints(
     return isAutomatic && !isResumed() ? QUIET_INTERVALS * intervalSeconds : 0;
   }
 
-  /** Returns whether checkpoints are enabled. */
   public boolean isOn() {
     return !directory.isEmpty();
   }

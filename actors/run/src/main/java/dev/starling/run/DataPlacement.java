@@ -38,7 +38,6 @@ public record DataPlacement(boolean isLocal, List<Share> shares) {
    * @param samples number of training samples on the node
    */
   public record Share(String node, int first, int learners, int samples) {
-    /** Returns whether this node hosts {@code learner}. */
     public boolean holds(int learner) {
       return learner >= first && learner < first + learners;
     }

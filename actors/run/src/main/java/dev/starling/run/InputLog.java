@@ -15,10 +15,8 @@ import java.util.BitSet;
  * until it has stopped. An input is ignored by default.
  */
 public interface InputLog {
-  /** Records nothing. */
   InputLog NONE = performing -> performing;
 
-  /** Records the start of the learner's clocks. */
   default void onStart(long nowNs) {}
 
   /** Records a restart without a checkpoint: the learner knows its progress and awaits a model. */
@@ -42,7 +40,6 @@ public interface InputLog {
   /** Records a change in the set of reachable learners. */
   default void onPeersChanged(BitSet live, long nowNs) {}
 
-  /** Records a new plan of the node's controller. */
   default void onPlan(GossipPlan plan, long nowNs) {}
 
   /** Records time that the host has left out of its clock, which virtual time never does. */
@@ -51,7 +48,6 @@ public interface InputLog {
   /** Records the anneal of a plateau schedule. */
   default void onAnneal(Anneal anneal, long nowNs) {}
 
-  /** Records that the learner is stopped. */
   default void onStop(long nowNs) {}
 
   /**

@@ -6,7 +6,6 @@ import java.util.Optional;
 /** Selects the learners whose inputs a host records. Called on each learner's thread. */
 @FunctionalInterface
 public interface InputLogs {
-  /** Records no learner. */
   InputLogs NONE = (fresh, incarnation) -> Optional.empty();
 
   /**

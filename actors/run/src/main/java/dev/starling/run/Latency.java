@@ -82,7 +82,6 @@ public record Latency(Kind kind, double baseSeconds, double spread) {
     return baseSeconds == 0 && spread == 0;
   }
 
-  /** Draws the latency of one push. */
   public long drawNs(RandomStream random) {
     double seconds =
         switch (kind) {

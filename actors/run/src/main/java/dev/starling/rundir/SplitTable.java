@@ -52,7 +52,6 @@ public record SplitTable(String spec, List<String> classes, int[][] counts, List
     return counts.length;
   }
 
-  /** Returns a learner's sample count for one class. */
   public int samples(int learner, int classIndex) {
     return counts[learner][classIndex];
   }

@@ -52,7 +52,7 @@ public final class StoredSplit {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record SplitDocument(int format, Draw drawn, TablePlan.Counts shards, List<String> notes) {}
 
-  /** What the user chose about a split. */
+  /** The settings that determine a split. */
   record Draw(long seed, boolean local, Map<String, String> options) {
     static Draw of(RunDescription run) {
       SourceSpec source = run.data().source();

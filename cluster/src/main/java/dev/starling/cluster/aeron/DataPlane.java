@@ -301,7 +301,6 @@ public final class DataPlane implements AutoCloseable {
     streams.recallInboxes();
   }
 
-  /** Returns the number of this node's lanes that the current run uses. */
   public int lanesInUse() {
     return assignment.lanes();
   }
@@ -311,7 +310,6 @@ public final class DataPlane implements AutoCloseable {
     return node == LOCAL ? assignment.laneOf(learner) : routes.get(node).laneOf(learner);
   }
 
-  /** Returns the route with the index {@code node}. */
   public Route route(int node) {
     return routes.get(node);
   }

@@ -65,7 +65,6 @@ final class KnownRoutes {
     missing.clear(indexOf(route));
   }
 
-  /** Records that the route's streams are open. */
   void onOpened(int node) {
     missing.clear(node);
   }

@@ -139,7 +139,6 @@ public record Route(
     return withUse(LaneUse.of(lanes - extra));
   }
 
-  /** Returns this node's route in a run. */
   public Route withUse(LaneUse inRun) {
     return RouteBuilder.builder(this).use(inRun).build();
   }
@@ -159,12 +158,10 @@ public record Route(
     return Math.floorMod(learner, use.lanes());
   }
 
-  /** Returns the stream id of a lane. */
   public int streamOf(int lane) {
     return streamBase + lane;
   }
 
-  /** Returns the stream id of the {@link NodeInbox}. */
   int inboxStream() {
     return streamBase + lanes;
   }

@@ -6,7 +6,6 @@ import java.net.SocketException;
 
 /** Chooses the UDP port on which a node receives frames from other machines. */
 public final class UdpPort {
-  /** Any free port. */
   public static final int ANY = 0;
 
   private UdpPort() {}

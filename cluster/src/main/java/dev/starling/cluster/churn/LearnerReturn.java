@@ -16,7 +16,6 @@ import dev.starling.summary.ReturnedLearner;
 public record LearnerReturn(LearnerLoss lost, String node, ResumedLearner back, double atSeconds)
     implements ControlMessage {
 
-  /** Returns this return as an entry of the summary. */
   ReturnedLearner summary() {
     return new ReturnedLearner(
         lost.learner(),

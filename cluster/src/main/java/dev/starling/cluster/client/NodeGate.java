@@ -76,7 +76,6 @@ public final class NodeGate {
     return Behaviors.same();
   }
 
-  /** Returns the actor path of a node's gate. */
   static String path(String cluster, HostPort node) {
     return "akka://" + cluster + "@" + node + "/user/" + NAME;
   }

@@ -178,7 +178,6 @@ final class ChurnSchedule {
     }
   }
 
-  /** Returns the change that starts a learner. */
   private LearnerChange coming(int learner, int incarnation) {
     int first = live.nextSetBit(0);
     boolean hasPeer = (first == learner ? live.nextSetBit(learner + 1) : first) >= 0;

@@ -30,7 +30,6 @@ record CoordinatorContext(
     return membership.whois(NodeAddress.text(node.address()));
   }
 
-  /** Logs the departure of a node that hosted {@code learners} learners. */
   void logDeparture(String runId, RunNode node, Membership.Absence absence, int learners) {
     log.atLevel(absence.cause().equals("lost") ? Level.WARN : Level.INFO)
         .log(

@@ -174,7 +174,6 @@ final class PlacementTable {
         .filter(learner -> nodeByLearner[learner] == null);
   }
 
-  /** Returns the learners on a node. */
   BitSet on(RunNode node) {
     BitSet present = new BitSet();
     IntStream.range(0, nodeByLearner.length)

@@ -64,7 +64,7 @@ final class RunLifecycle {
   /** The run time for which a timer is pending; NaN without one. */
   private double awaitedSeconds = Double.NaN;
 
-  /** As in {@link RunResult}. */
+  /** Who has stopped the run; empty unless that was somebody other than the owner. */
   private String stoppedBy = "";
 
   /** Null until the run is over. */

@@ -101,7 +101,6 @@ final class RunQueue {
         new QueuedRun(run.part(), run.owner(), client, run.isStopped(), run.stoppedBy()));
   }
 
-  /** Removes a run for good. */
   void remove(RunPart part) {
     runs.remove(part);
     submissions.remove(part);

@@ -28,7 +28,6 @@ final class SyncSender {
     return ++sequence;
   }
 
-  /** Returns whether a node has applied this round or a later one. */
   boolean hasApplied(NodeState state, long round) {
     return state.term() == term && state.applied() >= round;
   }

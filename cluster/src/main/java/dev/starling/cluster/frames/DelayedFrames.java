@@ -75,7 +75,6 @@ final class DelayedFrames {
     return held;
   }
 
-  /** Schedules a copy for delivery at {@code dueNs}. */
   void deliverAt(Held held, long dueNs) {
     held.dueNs = dueNs;
     held.order = orders++;

@@ -44,7 +44,6 @@ final class FrameRoom {
     return claim.buffer();
   }
 
-  /** Returns the offset of the frame in {@link #buffer}. */
   int offset() {
     return sealer == null ? claim.offset() : claim.offset() + FrameSealer.FRAME_OFFSET;
   }

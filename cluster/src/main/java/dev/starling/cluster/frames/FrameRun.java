@@ -65,7 +65,6 @@ public interface FrameRun {
     /** Returns the learner, for reading only. */
     LearnerView learner();
 
-    /** Returns the model's number of parameters. */
     int parameters();
   }
 }

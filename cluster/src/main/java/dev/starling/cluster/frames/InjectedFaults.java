@@ -15,7 +15,6 @@ public final class InjectedFaults {
   /** Delay of a duplicate after the (possibly delayed) last frame of the original push. */
   static final long SECOND_COPY_LAG_NS = 1_000_000;
 
-  /** Injects no faults. */
   public static final InjectedFaults NONE = new InjectedFaults(RunDescription.Faults.NONE, 0, 0);
 
   private final NetworkOptions network;

@@ -181,7 +181,6 @@ public final class SharedFile implements AutoCloseable {
     return offsets[region];
   }
 
-  /** Returns the size of the file. */
   public long bytes() {
     return offsets[offsets.length - 1];
   }

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
  */
 public record SeedRound(
     HostPort self, List<HostPort> found, List<SeedState> answers, List<String> faults) {
-  /** Returns the number of nodes in the seed list. */
   public int listed() {
     return found.size() + faults.size();
   }

@@ -35,7 +35,6 @@ final class MemberQuery<C> {
     blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
   }
 
-  /** Returns whether a query is pending. */
   boolean isAsking() {
     return asking;
   }

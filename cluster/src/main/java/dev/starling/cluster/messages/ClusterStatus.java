@@ -67,7 +67,6 @@ public record ClusterStatus(
     return queue.stream().filter(run -> run.part().runId().equals(id)).findFirst();
   }
 
-  /** Returns the client of a learner, if it has one. */
   public Optional<String> clientOf(int learner) {
     return learner < clients.size() ? Optional.of(clients.get(learner)) : Optional.empty();
   }
@@ -124,7 +123,6 @@ public record ClusterStatus(
             .toList());
   }
 
-  /** Returns whether the coordinator answered. */
   public boolean isOfCoordinator() {
     return seenBy.isEmpty();
   }

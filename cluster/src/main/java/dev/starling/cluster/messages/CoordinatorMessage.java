@@ -98,7 +98,6 @@ public interface CoordinatorMessage extends ControlMessage {
    */
   record Greet(String from) implements CoordinatorMessage {}
 
-  /** Requests the status of the cluster and its run. */
   record GetStatus(ActorRef<ClusterStatus> replyTo) implements CoordinatorMessage {}
 
   /** Reports periodically that a node is alive and reading data; see {@link RunEvent.Loading}. */

@@ -125,7 +125,6 @@ public sealed interface RunEvent extends ControlMessage {
     }
   }
 
-  /** The run has ended with a result. */
   record Finished(RunResult result) implements RunEvent {}
 
   /** The run has failed; {@code cause} is one line. */

@@ -19,7 +19,6 @@ public record StoredOutcome(RunDescription run, String owner, RunEvent finalEven
     return "curve-" + part + ".csv";
   }
 
-  /** Returns the run's entry in the cluster's status. */
   public ClusterStatus.WaitingRun entry() {
     return finalEvent instanceof RunEvent.Finished end
         ? new ClusterStatus.WaitingRun(

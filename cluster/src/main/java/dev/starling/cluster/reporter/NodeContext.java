@@ -58,7 +58,6 @@ public record NodeContext(
   /** A node's own index in its data plane. */
   static final int LOCAL = 0;
 
-  /** Returns those of {@code learners} that this node hosts. */
   BitSet hosted(BitSet learners) {
     BitSet hosted = new BitSet();
     learners.stream().filter(id -> directory.nodeOf(id) == LOCAL).forEach(hosted::set);

@@ -119,7 +119,6 @@ public final class ResultStore {
     finished.put(RunPart.of(outcome.run()), outcome.entry());
   }
 
-  /** Returns the runs that have ended. */
   List<WaitingRun> runs() {
     return List.copyOf(finished.values());
   }

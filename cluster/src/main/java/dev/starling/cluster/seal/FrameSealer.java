@@ -13,7 +13,6 @@ import org.agrona.MutableDirectBuffer;
  * sending lane's thread.
  */
 public final class FrameSealer {
-  /** Bytes that sealing adds to a frame. */
   public static final int OVERHEAD_BYTES = SealLayout.HEADER_BYTES + SealLayout.TAG_BYTES;
 
   /** Offset of the frame within the claimed range. */
@@ -38,7 +37,6 @@ public final class FrameSealer {
     bytes = new byte[maxBytes];
   }
 
-  /** Returns whether this sealer belongs to the given run. */
   public boolean isOf(RunSeal asked) {
     return seal == asked;
   }

@@ -177,7 +177,6 @@ public final class Credentials implements TicketVerifier, SiteSignatures {
     return (X509Certificate) socket.getSession().getPeerCertificates()[0];
   }
 
-  /** Returns the ticket of a request. */
   public byte[] sign(SiteRequest request) {
     byte[] payload = SiteCodec.write(request);
     if (files == null) {

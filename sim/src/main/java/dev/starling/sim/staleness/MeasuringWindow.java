@@ -66,7 +66,6 @@ public record MeasuringWindow(double burnIn, double duration, double interval) {
     return burnIn + (k + 0.5) * duration / samples();
   }
 
-  /** Returns the end time of the run. */
   double end() {
     return burnIn + duration;
   }

@@ -41,7 +41,6 @@ public record RateProfile(Form form, double first, double second) {
     return new RateProfile(Form.EQUAL, rate, rate);
   }
 
-  /** Parses the text form. */
   public static RateProfile parse(String text) {
     String[] parts = text.trim().split(":", -1);
     try {

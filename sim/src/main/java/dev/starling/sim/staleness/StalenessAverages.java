@@ -58,7 +58,6 @@ final class StalenessAverages {
     nearHolders = new int[columns * NEAR];
   }
 
-  /** Returns the number of samples taken. */
   int samples() {
     return samples;
   }

@@ -69,7 +69,6 @@ public record StalenessExperiment(
         1);
   }
 
-  /** Returns the tracked origins. */
   public Origins origins() {
     return Origins.of(learners, trackedOrigins, trackedOrigins, seed);
   }

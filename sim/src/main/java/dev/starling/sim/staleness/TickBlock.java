@@ -44,7 +44,6 @@ final class TickBlock {
     refill();
   }
 
-  /** Returns the time of the next tick. */
   double nextTime() {
     return times[at];
   }
@@ -62,7 +61,6 @@ final class TickBlock {
     at = next;
   }
 
-  /** Returns the number of ticks executed. */
   long count() {
     return blocks * LENGTH + at;
   }

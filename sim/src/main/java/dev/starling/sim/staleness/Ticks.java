@@ -24,6 +24,5 @@ interface Ticks {
   /** Returns the index of the clock that ticks next. */
   int slot();
 
-  /** Advances to the following tick. */
   void advance();
 }

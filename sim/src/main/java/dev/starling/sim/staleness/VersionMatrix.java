@@ -40,7 +40,6 @@ class VersionMatrix {
     rows = new PackedRows(origins.learners(), width, births ? Integer.SIZE : Byte.SIZE);
   }
 
-  /** Records one update by {@code learner}. */
   public void update(int learner) {
     int column = columnOf[learner];
     if (column >= 0) {

@@ -35,7 +35,6 @@ final class WeightedDraw {
     }
   }
 
-  /** Returns the sum of the weights. */
   double total() {
     return total;
   }

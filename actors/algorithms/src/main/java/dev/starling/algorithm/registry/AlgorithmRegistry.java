@@ -27,12 +27,10 @@ public final class AlgorithmRegistry {
     return BUILT_IN;
   }
 
-  /** Returns the names of the built-in algorithms. */
   public static List<String> names() {
     return BUILT_IN.stream().map(AlgorithmSpec::name).toList();
   }
 
-  /** Returns the names of the built-in algorithms with that timing. */
   public static List<String> names(Timing timing) {
     return BUILT_IN.stream()
         .filter(spec -> spec.timing() == timing)

@@ -74,7 +74,6 @@ public final class LearnerContext implements AlgorithmContext {
     metricSink = sink;
   }
 
-  /** Returns the algorithm's name, as in {@code algorithm.name}. */
   String name() {
     return settings.name();
   }

@@ -22,7 +22,6 @@ final class MembershipEpoch {
     return number;
   }
 
-  /** Returns the number of the round with which this epoch began. */
   long firstRound() {
     return firstRound;
   }

@@ -51,7 +51,6 @@ final class RoundPlan {
     updates = position;
   }
 
-  /** Records a local update. */
   void onUpdate() {
     updates++;
   }

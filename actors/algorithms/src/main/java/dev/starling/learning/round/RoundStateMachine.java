@@ -130,7 +130,6 @@ final class RoundStateMachine {
     plan.restore(position);
   }
 
-  /** Leaves the rounds. */
   void abandon() {
     isUpdateOpen = false;
     isBroken = false;

@@ -98,7 +98,6 @@ public enum LearnerCounter implements Counter {
    */
   MESSAGES_RECEIVED;
 
-  /** Number of counters. */
   public static final int COUNT = values().length;
 
   @Override

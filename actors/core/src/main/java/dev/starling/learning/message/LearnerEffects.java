@@ -31,7 +31,6 @@ public interface LearnerEffects {
    */
   void wakeAt(Wake kind, long deadlineNs);
 
-  /** Records one measurement. */
   void record(Measure measure, double value);
 
   /** Reports that the learner has diverged and is quarantined; {@code reason} is a single line. */

@@ -26,7 +26,6 @@ public final class FirstDraws {
     return missing == 0;
   }
 
-  /** Adds one draw. */
   public void add(long word) {
     if (!isComplete()) {
       hash = fold(hash, word);

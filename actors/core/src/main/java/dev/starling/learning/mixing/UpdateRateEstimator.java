@@ -64,7 +64,6 @@ public final class UpdateRateEstimator {
     windowUpdates = WINDOW_UPDATES * factor;
   }
 
-  /** Records a local update. */
   public void onOwnUpdate(long nowNs) {
     own++;
     progress += 1.0 / heard;

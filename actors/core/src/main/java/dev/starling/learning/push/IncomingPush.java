@@ -44,7 +44,6 @@ public final class IncomingPush {
     return metadata.isComplete() && nextParameter == parameters;
   }
 
-  /** Returns the sender's metadata. */
   public SourceMetadata metadata() {
     return metadata;
   }

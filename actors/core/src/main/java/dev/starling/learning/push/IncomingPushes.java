@@ -114,7 +114,6 @@ public final class IncomingPushes {
     }
   }
 
-  /** Abandons all pushes in progress. */
   public void abandonAll() {
     abandon();
     for (int slot = 0; slot < slots; slot++) {

@@ -87,7 +87,6 @@ public final class Partitioners {
     };
   }
 
-  /** Returns whether {@code spec} makes one learner per client. */
   public static boolean isByClient(String spec) {
     return spec.equals("sites") || !clientColumn(spec).isEmpty();
   }

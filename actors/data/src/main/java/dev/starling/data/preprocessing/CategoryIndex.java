@@ -189,7 +189,6 @@ public final class CategoryIndex {
     return total;
   }
 
-  /** Returns the number of occurrences of a category. */
   public long count(int index) {
     return counts[index];
   }

@@ -25,7 +25,6 @@ public record RowLottery(
     return points.setOf(draw(line));
   }
 
-  /** Returns whether a row of {@code set} is in that set's sample. */
   public boolean isSampled(long line, int set) {
     double share = set == StratifiedHoldOut.VALIDATION ? validationShare : sampleShare;
     if (!drawsSets()) {
@@ -40,7 +39,6 @@ public record RowLottery(
     return draw(line) - start < share;
   }
 
-  /** Returns the learner of a training row. */
   public int learnerOf(long line, int learners) {
     return RandomStream.named(seed, "partition", line).nextInt(learners);
   }

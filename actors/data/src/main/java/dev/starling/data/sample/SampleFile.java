@@ -11,7 +11,6 @@ import java.util.function.IntPredicate;
 
 /** A file of samples that can be read in multiple passes. */
 public interface SampleFile extends SampleBlock.Source {
-  /** Returns the display name. */
   String name();
 
   /** Returns the number of samples, at least 0. */

@@ -20,7 +20,6 @@ public record AgreedSchema(DataSchema data, Map<String, Range> ranges) {
     return new AgreedSchema(data, Map.of());
   }
 
-  /** Returns the names of the feature columns. */
   public List<String> columnNames() {
     return data.columns().stream().map(FeatureColumn::name).toList();
   }

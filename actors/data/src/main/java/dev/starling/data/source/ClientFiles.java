@@ -218,7 +218,6 @@ final class ClientFiles {
         .toList();
   }
 
-  /** Reads and joins the files of a source. */
   static JoinedTable join(DataSource data, DataSchema known) {
     SourceSpec source = data.spec();
     JoinedTable table = new JoinedTable(source.path().toString(), source);

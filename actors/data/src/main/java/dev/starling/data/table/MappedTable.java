@@ -350,7 +350,6 @@ public final class MappedTable implements AutoCloseable {
     table.close();
   }
 
-  /** Returns the samples under {@code schema}. */
   public SampleFile samples(DataSchema schema) {
     return TableSamples.like(
         table, encoders(schema.columns()), targetPosition(schema.target().name()), schema);

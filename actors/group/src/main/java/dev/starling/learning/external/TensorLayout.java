@@ -95,7 +95,6 @@ public record TensorLayout(List<Tensor> shared, List<Tensor> copied, List<Tensor
     }
   }
 
-  /** Returns the layout of one flat vector. */
   public static TensorLayout ofVector(long length) {
     return new TensorLayout(List.of(new Tensor("parameters", List.of(length), "")), List.of());
   }

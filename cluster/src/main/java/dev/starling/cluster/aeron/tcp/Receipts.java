@@ -34,7 +34,6 @@ final class Receipts {
     receipt.putShort(HeaderFlyweight.TYPE_FIELD_OFFSET, (short) HeaderFlyweight.HDR_TYPE_EXT);
   }
 
-  /** Returns the count in a receipt. */
   static long bytesOf(UnsafeBuffer receipt) {
     return receipt.getLong(COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN);
   }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** What every subcommand has besides its options: its console, Ctrl-C and its own definition. */
+/** The base of all subcommands. Holds the console, the Ctrl-C state and the command definition. */
 public abstract class BaseCommand {
   Console console;
   Interruption interruption;

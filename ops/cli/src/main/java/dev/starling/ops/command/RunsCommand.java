@@ -68,7 +68,6 @@ public final class RunsCommand extends BaseCommand implements Runnable {
       description = "json: machine-readable output with the keys of summary.json.")
   private OutputFormat format = OutputFormat.TEXT;
 
-  /** Lists the runs. */
   @Override
   public void run() {
     List<StoredRun> runs = store().all();

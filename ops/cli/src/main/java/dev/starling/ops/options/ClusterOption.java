@@ -19,7 +19,6 @@ import picocli.CommandLine.Option;
  * Options that identify a long-running cluster: the address of one node, and the cluster's name.
  */
 public final class ClusterOption {
-  /** Default cluster name. */
   public static final String DEFAULT_NAME = NodeSettings.DEFAULT_CLUSTER;
 
   /** Message printed while a command waits for the coordinator. */

@@ -188,7 +188,6 @@ public final class TrainOptions {
     return new SitesOutput(console, format == OutputFormat.JSON, quiet);
   }
 
-  /** Returns whether {@code --resume} was given. */
   public boolean isResume() {
     return resumed != null;
   }

@@ -207,7 +207,6 @@ public final class HtmlPage {
     close("div").element("figcaption", plot.caption()).close("figure").line();
   }
 
-  /** Ends the page, and returns it. */
   public String finish() {
     return close(openPart).close("main").close("body").close("html").line().out.toString();
   }

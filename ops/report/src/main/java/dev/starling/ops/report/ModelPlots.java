@@ -202,7 +202,6 @@ final class ModelPlots {
     return TextCell.cut(name, NAME_COLUMNS_MAX);
   }
 
-  /** Adds an ROC curve with its area. */
   static Chart addRoc(Chart chart, String name, RocCurve curve, Pen pen) {
     String label = "%s (AUC %s)".formatted(name, NumberFormats.fixed(curve.rocAuc(), 3));
     return chart.series(label, curve.falsePositiveRates(), curve.truePositiveRates(), pen);

@@ -95,7 +95,6 @@ public final class ModelSections {
     return String.join(" and ", parts);
   }
 
-  /** Appends the sections to {@code page}. */
   public void write(HtmlPage page) {
     page.section("Scores").table("scores", ModelTables.scores(report.target(), report.scores()));
     page.paragraph(Role.CAPTION, scoresCaption());

@@ -134,7 +134,6 @@ public final class RunBoard {
     changes++;
   }
 
-  /** Sets the cluster's status. */
   public synchronized void add(ClusterStatus status) {
     cluster = status;
     isClusterSilent = false;

@@ -22,7 +22,6 @@ public class RunFailedException extends RuntimeException {
     this.code = code;
   }
 
-  /** Returns the exit code of the process. */
   public ExitCode code() {
     return code;
   }

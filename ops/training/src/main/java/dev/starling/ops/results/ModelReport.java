@@ -38,7 +38,6 @@ public record ModelReport(
     Check.argument(!scores.isEmpty(), "a model's report needs at least one score");
   }
 
-  /** Returns a report that has only scores. */
   public static ModelReport of(Target target, String rowsName, List<NamedScore> scores) {
     ClassesSummary classes = scores.isEmpty() ? null : scores.get(0).score().classes();
     // A binary classifier on a numeric target has classes that the schema lacks.

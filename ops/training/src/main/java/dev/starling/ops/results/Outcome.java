@@ -36,7 +36,6 @@ public record Outcome(
     return new Outcome(measured, hashes, draws, Optional.of(ofSavedModel), stoppedBy);
   }
 
-  /** Returns the outcome of a simulation. */
   public static Outcome of(VirtualOutcome simulated) {
     return new Outcome(
         simulated.measured(),

@@ -25,7 +25,6 @@ public record SitesSummary(JsonNode json) {
     return Files.isRegularFile(directory.resolve(OF_SUBMITTER)) || isAtASite(directory);
   }
 
-  /** Returns whether a directory is a site's own record of a run. */
   public static boolean isAtASite(Path directory) {
     return Files.isRegularFile(directory.resolve("data.sha256"))
         && (Files.isRegularFile(directory.resolve(OF_SITE))
@@ -73,7 +72,6 @@ public record SitesSummary(JsonNode json) {
     return Math.max(json.path("sites").size(), json.path("mixed").size());
   }
 
-  /** Returns whether the run has given the submitter a model. */
   boolean hasModel() {
     return !json.has("withheld") && !json.path("mixed").isEmpty();
   }

@@ -36,7 +36,6 @@ public record Console(
     return new Console(out, err, width, width > 0 && allowsColours.getAsBoolean(), isOneFile);
   }
 
-  /** Prints text of the result as it is. */
   public void print(String text) {
     result.print(text);
     result.flush();

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class FactTable<T> {
   private static final int NAME_COLUMNS_MAX = 32;
 
-  /** What a column holds, which decides how it is rendered. */
+  /** The type of a column's content, which decides how it is rendered. */
   public enum Content {
     /** Names from the user's data, which are truncated if they are long. */
     NAME,

@@ -49,7 +49,6 @@ public record ColumnMatch(List<ColumnEncoder> encoders, int target) {
     return new ColumnMatch(encoders(schema, places, format, options), target);
   }
 
-  /** Returns the target column of a table that must have one. */
   public int requireTarget(String file, TableFormat format, DataSchema schema) {
     if (target < 0) {
       String name = schema.inputName(schema.target().name());

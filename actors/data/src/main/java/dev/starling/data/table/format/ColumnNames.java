@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 public final class ColumnNames {
   private static final int MAX_LISTED = 20;
 
-  /** Common names of a row index column. */
   private static final Pattern ROW_INDEX_NAMES =
       Pattern.compile(
           "|unnamed: \\d+|index|id|row|rows|row.?names?|row.?id|no\\.?|nr\\.?|#|\\.\\.\\.1");

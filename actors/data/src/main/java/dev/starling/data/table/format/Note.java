@@ -16,7 +16,6 @@ public record Note(String text, boolean isWarning) {
     return new Note(text, true);
   }
 
-  /** Returns the lines to print. */
   public static List<String> lines(List<Note> notes) {
     return notes.stream().map(note -> (note.isWarning ? "warning: " : "") + note.text).toList();
   }

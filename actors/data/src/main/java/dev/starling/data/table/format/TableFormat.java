@@ -177,7 +177,6 @@ public record TableFormat(
     return CommonTypes.LIST.equals(storage.get(name.replaceFirst("\\.(type|size)$", "")));
   }
 
-  /** Returns whether a column is an element of a vector. */
   public boolean isElement(int column) {
     return CommonTypes.LIST.equals(storage.get(nameOf(column).replaceFirst("\\.\\d+$", "")));
   }

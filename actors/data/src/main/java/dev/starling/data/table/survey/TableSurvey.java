@@ -196,7 +196,6 @@ public final class TableSurvey {
     return this;
   }
 
-  /** Returns whether the column is a row index. */
   public boolean isRowIndex(int column) {
     ColumnSurvey cells = column(column);
     String name = format.hasHeader() ? format.names().get(column).toLowerCase(Locale.ROOT) : "";

@@ -3,12 +3,12 @@ package dev.starling.measure;
 import java.util.Arrays;
 
 /** Fills a histogram without allocating. The caller defines the buckets. Not thread-safe. */
-final class BucketTally {
+final class BucketAccumulator {
   private final long[] counts;
   private int used;
   private long max;
 
-  BucketTally(int buckets) {
+  BucketAccumulator(int buckets) {
     counts = new long[buckets];
   }
 
@@ -19,7 +19,7 @@ final class BucketTally {
     max = Math.max(max, value);
   }
 
-  void add(BucketTally other) {
+  void add(BucketAccumulator other) {
     for (int i = 0; i < other.used; i++) {
       counts[i] += other.counts[i];
     }
