@@ -1,5 +1,6 @@
 package dev.starling.data;
 
+import dev.starling.check.Check;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -47,10 +48,8 @@ public record DataSchema(
     units = Collections.unmodifiableMap(new TreeMap<>(units));
     Objects.requireNonNull(target, "target");
     columns = columns instanceof NumberedColumns ? columns : List.copyOf(columns);
-    if (columns.isEmpty()) {
-      throw new IllegalArgumentException(
-          "the data need at least one feature column besides the target");
-    }
+    Check.argument(
+        !columns.isEmpty(), "the data need at least one feature column besides the target");
   }
 
   /**

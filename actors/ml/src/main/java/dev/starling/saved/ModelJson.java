@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.starling.check.Check;
 import dev.starling.data.DataSchema;
 import dev.starling.data.Scale;
 import dev.starling.model.ColumnEmbedding;
@@ -130,9 +131,7 @@ public final class ModelJson {
   }
 
   private static void requireKnown(JsonNode format, String writer) {
-    if (!format.isInt()) {
-      throw new IllegalArgumentException("not a model description: it has no format number");
-    }
+    Check.argument(format.isInt(), "not a model description: it has no format number");
     if (format.intValue() < 1 || format.intValue() > FORMAT) {
       throw new IllegalArgumentException(
           "format %d, written by Starling %s; this version reads formats 1 to %d"

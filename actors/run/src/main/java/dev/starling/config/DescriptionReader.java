@@ -334,10 +334,8 @@ final class DescriptionReader {
       if (!settings.isDefault(key)) {
         throw settings.refused(
             key.name(),
-            algorithm.spec().name()
-                + " "
-                + reason
-                + "; remove this option, or use --algorithm gossip");
+            "%s %s; remove this option, or use --algorithm gossip"
+                .formatted(algorithm.spec().name(), reason));
       }
     }
   }
@@ -347,10 +345,8 @@ final class DescriptionReader {
     if (!value.equals(defaultValue) && !value.equals(Key.AUTO)) {
       throw settings.refused(
           key,
-          value
-              + " "
-              + reason
-              + "; --algorithm swift or another of 'starling algorithms' supports it");
+          "%s %s; --algorithm swift or another of 'starling algorithms' supports it"
+              .formatted(value, reason));
     }
   }
 

@@ -251,12 +251,9 @@ final class StepRules {
     // A network's spare units need some decay even without noise.
     return Choice.of(
         rounded(Math.max(isAdam && isNetwork ? minOfAdam : 0, decay * noise)),
-        "for "
-            + table.samples()
-            + " independent training rows with "
-            + table.features()
-            + " features"
-            + (noise < 1 ? " and a nearly linear target" : ""));
+        "for %s independent training rows with %s features%s"
+            .formatted(
+                table.samples(), table.features(), noise < 1 ? " and a nearly linear target" : ""));
   }
 
   /** Returns the floor of AdamW's decay, which fades out where a table is too large to overfit. */

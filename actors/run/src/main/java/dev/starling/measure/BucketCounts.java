@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
 
 /**
- * A serializable, mergeable snapshot of a {@link BucketAccumulator}. Immutable by convention: the array
- * is not copied.
+ * A serializable, mergeable snapshot of a {@link BucketAccumulator}. Immutable by convention: the
+ * array is not copied.
  *
  * @param counts values per bucket, up to the last non-empty one
  * @param max the largest value; 0 if there is none

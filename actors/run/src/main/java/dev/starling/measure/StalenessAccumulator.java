@@ -32,7 +32,8 @@ final class StalenessAccumulator {
 
   private final BitSet live;
   private final BitSet holders;
-  private final BucketAccumulator rowHistogram = new BucketAccumulator(StalenessPart.EXACT_BELOW + 1);
+  private final BucketAccumulator rowHistogram =
+      new BucketAccumulator(StalenessPart.EXACT_BELOW + 1);
   private final double[] rowHolderMean;
   private final long[] rowOriginSum;
   private final int[] rowOriginMax;

@@ -1,6 +1,7 @@
 package dev.starling.run;
 
 import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.check.Check;
 import dev.starling.data.DataException;
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSchema;
@@ -99,10 +100,9 @@ public final class RunAssembly {
       Optional<SavedModel> from,
       UnaryOperator<LocalTask> tasks,
       Optional<PrivacyPlans> privacyPlans) {
-    if (privacyPlans.isPresent() != description.privacy().isEnabled()) {
-      throw new IllegalArgumentException(
-          "a run has plans of DP-SGD if and only if it has a budget");
-    }
+    Check.argument(
+        privacyPlans.isPresent() == description.privacy().isEnabled(),
+        "a run has plans of DP-SGD if and only if it has a budget");
     this.privacyPlans = privacyPlans;
     this.tasks = tasks;
     this.description = description;
@@ -554,9 +554,7 @@ public final class RunAssembly {
    */
   public Learner newSimulatedLearner(
       int id, int incarnation, Workspace workspace, Map<Integer, StepAccount> accounts) {
-    if (shards().isPresent()) {
-      throw new IllegalArgumentException("a simulation holds all rows: set data.sharded = off");
-    }
+    Check.argument(shards().isEmpty(), "a simulation holds all rows: set data.sharded = off");
     LocalTask task =
         privacyPlans.isPresent()
             ? privateTask(

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 class AgeBucketsTest {
   @Test
   void shouldKeepAgesToAThirtySecond() {
-    BucketAccumulator[] nodes = {new BucketAccumulator(AgeBuckets.COUNT), new BucketAccumulator(AgeBuckets.COUNT)};
+    BucketAccumulator[] nodes = {
+      new BucketAccumulator(AgeBuckets.COUNT), new BucketAccumulator(AgeBuckets.COUNT)
+    };
     for (long us = 1; us <= 100_000; us++) {
       nodes[us < 30_000 ? 0 : 1].add(AgeBuckets.bucketOf(1000 * us), 1000 * us, 1);
     }

@@ -119,12 +119,8 @@ final class PolicyReader {
       } else if (!KEYS.contains(key)) {
         List<String> known = Stream.concat(KEYS.stream(), Stream.of(MAPPING)).toList();
         throw new RunConfigException(
-            place
-                + "unknown key "
-                + key
-                + "; did you mean "
-                + NearestName.mostSimilar(key, known)
-                + "?");
+            "%sunknown key %s; did you mean %s?"
+                .formatted(place, key, NearestName.mostSimilar(key, known)));
       }
     }
   }

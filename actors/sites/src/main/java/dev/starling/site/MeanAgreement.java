@@ -131,10 +131,8 @@ final class MeanAgreement {
       String reason =
           mix.withheld().substring(0, Math.min(MAX_REASON_CHARS, mix.withheld().length()));
       withheldElsewhere =
-          "site "
-              + from.name
-              + " found no mean to release: "
-              + reason.replaceAll("\\p{Cntrl}", "?");
+          "site %s found no mean to release: %s"
+              .formatted(from.name, reason.replaceAll("\\p{Cntrl}", "?"));
     } else if (isWellFormed(mix)) {
       votes.onMean(from, mix, mean.votes());
       if (!mean.isDecided() && mix.sites().contains(site.name())) {

@@ -233,7 +233,7 @@ final class CoordinatorProtocol {
               RunPart.of(run.description()),
               run.size(),
               lifecycle.finalEvent().get(),
-              List.of(run.listener().follower()));
+              List.of(run.follower()));
       conclude(outcome);
     }
   }

@@ -16,7 +16,6 @@ import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunPart;
-import dev.starling.cluster.messages.RunResult;
 import dev.starling.data.DataException;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
@@ -496,7 +495,7 @@ final class RunLifecycle {
 
   /** Sends the run's events to {@code follower} from now on. */
   void follow(ActorRef<RunEvent> follower) {
-    run.listener().pass(run.id(), follower);
+    run.passTo(follower);
     if (!run.hasNotBegun()) {
       tellBegun();
     }

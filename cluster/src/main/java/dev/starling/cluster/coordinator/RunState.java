@@ -39,7 +39,7 @@ import java.util.stream.IntStream;
 final class RunState {
   private RunDescription description;
   private final RunSecret secret;
-  private final RunListener listener;
+  private final MessageParts parts;
   private final MembershipLog membershipLog;
   private final Map<ActorRef<ReporterMessage>, RunNode> nodes = new LinkedHashMap<>();
   private final PlacementTable slots;
@@ -52,6 +52,9 @@ final class RunState {
   private final ChurnSchedule churn;
   private final ReportAggregator statistics;
   private final SteadyWindow window = new SteadyWindow();
+
+  /** The client that receives the run's events: the submitter, or whichever attached last. */
+  private ActorRef<RunEvent> follower;
 
   private List<String> clients = List.of();
   private RunPhase phase = RunPhase.PREPARING;
@@ -71,7 +74,8 @@ final class RunState {
       MessageParts parts) {
     this.description = description;
     this.secret = secret;
-    listener = new RunListener(submitter, parts, description.learners());
+    this.parts = parts;
+    follower = submitter;
     this.membershipLog = membershipLog;
     slots = new PlacementTable(description.learners());
     dataAffinity = new DataAffinity(description.learners(), description.data().placement());
@@ -156,7 +160,7 @@ final class RunState {
     return new RunBackup(
         hasNotBegun() ? -1 : elapsedNs,
         secret,
-        listener.follower(),
+        follower,
         isEndRequested(),
         phase == RunPhase.ENDING,
         isEndRequested() ? reason : RunEnd.STOPPED,
@@ -450,12 +454,20 @@ final class RunState {
         reason == RunEnd.STOPPED ? stoppedBy : "");
   }
 
-  RunListener listener() {
-    return listener;
+  ActorRef<RunEvent> follower() {
+    return follower;
   }
 
+  /** Replaces the client, and notifies both. */
+  void passTo(ActorRef<RunEvent> next) {
+    follower.tell(new RunEvent.Superseded(id()));
+    follower = next;
+    follower.tell(new RunEvent.Following(id()));
+  }
+
+  /** Delivers at most once; events for a client that has exited are lost. */
   void tell(RunEvent event) {
-    listener.tell(event);
+    parts.tell(follower, event, description.learners());
   }
 
   void nameClients(List<String> byLearner) {

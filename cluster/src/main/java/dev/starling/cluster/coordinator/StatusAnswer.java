@@ -9,11 +9,10 @@ import dev.starling.cluster.NodeName;
 import dev.starling.cluster.churn.MembershipLog;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.cluster.messages.ClusterStatusBuilder;
 import dev.starling.cluster.messages.QueuedRun;
 import dev.starling.cluster.messages.ReporterMessage;
-import dev.starling.measure.NodeOutages;
 import dev.starling.measure.NodeReport;
-import dev.starling.summary.NodeDeparture;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,21 +42,7 @@ public final class StatusAnswer {
               CapacityRole.read(member)));
     }
     nodes.sort(BY_NAME);
-    return new ClusterStatus(
-        nodes,
-        lost(membership, nodes),
-        "",
-        "",
-        0,
-        Double.NaN,
-        List.of(),
-        List.of(),
-        List.of(),
-        node,
-        List.of(),
-        false,
-        List.of(),
-        List.of());
+    return ClusterStatus.of(nodes, lost(membership, nodes)).seenBy(node).build();
   }
 
   /**
@@ -76,8 +61,6 @@ public final class StatusAnswer {
       List<ClusterStatus.WaitingRun> waiting,
       List<QueuedRun> queue,
       long nowNs) {
-    List<NodeDeparture> departures = membershipLog.departures().list();
-    List<NodeOutages> outages = membershipLog.outages().list();
     List<ClusterStatus.NodeStatus> nodes = new ArrayList<>();
     for (ActorRef<ReporterMessage> reporter : reachable) {
       String address = NodeAddress.text(addresses.of(reporter));
@@ -94,26 +77,8 @@ public final class StatusAnswer {
                 membership.capacityOf(address)));
       }
     }
-    if (run == null) {
-      nodes.sort(BY_NAME);
-      return new ClusterStatus(
-          nodes,
-          lost(membership, nodes),
-          "",
-          "",
-          0,
-          Double.NaN,
-          List.of(),
-          departures,
-          outages,
-          "",
-          List.of(),
-          false,
-          waiting,
-          queue);
-    }
-    double interval = run.description().measuring().evaluationSeconds();
-    for (RunNode node : run.nodes()) {
+    for (RunNode node : run == null ? List.<RunNode>of() : run.nodes()) {
+      double interval = run.description().measuring().evaluationSeconds();
       nodes.add(
           new ClusterStatus.NodeStatus(
               node.name(),
@@ -129,21 +94,22 @@ public final class StatusAnswer {
               membership.capacityOf(NodeAddress.text(node.address()))));
     }
     nodes.sort(BY_NAME);
-    return new ClusterStatus(
-        nodes,
-        lost(membership, nodes),
-        run.id(),
-        run.phase().name(),
-        run.size(),
-        run.description().gossip().stalenessTarget(),
-        run.statistics().latestProgress().map(List::of).orElse(List.of()),
-        departures,
-        outages,
-        "",
-        run.clients(),
-        false,
-        waiting,
-        queue);
+    ClusterStatusBuilder status =
+        ClusterStatus.of(nodes, lost(membership, nodes))
+            .departures(membershipLog.departures().list())
+            .outages(membershipLog.outages().list())
+            .waiting(waiting)
+            .queue(queue);
+    if (run != null) {
+      status
+          .runId(run.id())
+          .phase(run.phase().name())
+          .learners(run.size())
+          .stalenessTarget(run.description().gossip().stalenessTarget())
+          .progress(run.statistics().latestProgress().stream().toList())
+          .clients(run.clients());
+    }
+    return status.build();
   }
 
   /** Returns the lost nodes, except those that have rejoined under the same name or address. */

@@ -43,36 +43,22 @@ final class SyncSender {
 
   void send(
       ActorRef<ReporterMessage> node, List<RunDescription> run, RunBackup backup, NodePlan plan) {
-    send(
-        node,
-        new ReporterMessage.Sync(
-            term,
-            sequence,
-            coordinator.self(),
-            run,
-            List.of(backup),
-            List.of(plan),
-            List.of(),
-            queue.all(),
-            isLast));
+    send(node, run, List.of(backup), List.of(plan), List.of());
   }
 
   void send(ActorRef<ReporterMessage> node, RunOutcome outcome) {
-    send(
-        node,
-        new ReporterMessage.Sync(
-            term,
-            sequence,
-            coordinator.self(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(outcome),
-            queue.all(),
-            isLast));
+    send(node, List.of(), List.of(), List.of(), List.of(outcome));
   }
 
-  private void send(ActorRef<ReporterMessage> node, ReporterMessage.Sync sync) {
+  private void send(
+      ActorRef<ReporterMessage> node,
+      List<RunDescription> run,
+      List<RunBackup> backup,
+      List<NodePlan> plan,
+      List<RunOutcome> outcome) {
+    var sync =
+        new ReporterMessage.Sync(
+            term, sequence, coordinator.self(), run, backup, plan, outcome, queue.all(), isLast);
     coordinator.parts().tell(node, sync, sync.learners());
   }
 }

@@ -66,21 +66,14 @@ final class GroupStatus {
     boolean isFinishing = members.stream().allMatch(m -> m.state().phase() == Phase.FINISHING);
     Phase phase =
         members.isEmpty() ? Phase.JOINING : isFinishing ? Phase.FINISHING : Phase.TRAINING;
-    return new ClusterStatus(
-        nodes,
-        List.copyOf(lost.values()),
-        group,
-        phase.name(),
-        members.size(),
-        Double.NaN,
-        members.isEmpty() ? List.of() : List.of(progress(own.statistics().seconds(), members)),
-        List.of(),
-        List.of(),
-        "",
-        List.of(),
-        true,
-        List.of(),
-        List.of());
+    return ClusterStatus.of(nodes, List.copyOf(lost.values()))
+        .runId(group)
+        .phase(phase.name())
+        .learners(members.size())
+        .progress(
+            members.isEmpty() ? List.of() : List.of(progress(own.statistics().seconds(), members)))
+        .isGroup(true)
+        .build();
   }
 
   private void count(List<Peer> all) {

@@ -7,6 +7,7 @@ import dev.starling.measure.RunProgress;
 import dev.starling.run.NodeCapacity;
 import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.TransportSummary;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +28,7 @@ import java.util.Optional;
  * @param waiting the finished runs whose results nobody has fetched, ordered by id
  * @param queue the run in progress, and then those that wait for their turn
  */
+@RecordBuilder
 public record ClusterStatus(
     List<NodeStatus> nodes,
     List<NodeStatus> lost,
@@ -52,6 +54,23 @@ public record ClusterStatus(
     clients = List.copyOf(clients);
     waiting = List.copyOf(waiting);
     queue = List.copyOf(queue);
+  }
+
+  /** Starts the coordinator's status of nodes that have no run and no history. */
+  public static ClusterStatusBuilder of(List<NodeStatus> nodes, List<NodeStatus> lost) {
+    return ClusterStatusBuilder.builder()
+        .nodes(nodes)
+        .lost(lost)
+        .runId("")
+        .phase("")
+        .stalenessTarget(Double.NaN)
+        .progress(List.of())
+        .departures(List.of())
+        .outages(List.of())
+        .seenBy("")
+        .clients(List.of())
+        .waiting(List.of())
+        .queue(List.of());
   }
 
   /**

@@ -54,21 +54,13 @@ public final class FederationStatus {
             .sorted(Comparator.comparing(Answer.KnownSite::name))
             .map(site -> node(runId, site, Optional.ofNullable(states.get(site.name()))))
             .toList();
-    return new ClusterStatus(
-        nodes,
-        List.of(),
-        runId,
-        phase(ofRun.values()),
-        ofRun.size(),
-        run.map(Answer.Status::stalenessTarget).orElse(Double.NaN),
-        ofRun.isEmpty() ? List.of() : List.of(progress(ofRun.values(), own)),
-        List.of(),
-        List.of(),
-        "",
-        List.of(),
-        false,
-        List.of(),
-        List.of());
+    return ClusterStatus.of(nodes, List.of())
+        .runId(runId)
+        .phase(phase(ofRun.values()))
+        .learners(ofRun.size())
+        .stalenessTarget(run.map(Answer.Status::stalenessTarget).orElse(Double.NaN))
+        .progress(ofRun.isEmpty() ? List.of() : List.of(progress(ofRun.values(), own)))
+        .build();
   }
 
   private static SiteState later(SiteState one, SiteState other) {

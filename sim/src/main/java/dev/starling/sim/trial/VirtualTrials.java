@@ -91,10 +91,8 @@ public final class VirtualTrials implements TrialHost {
     }
     if (run.limits().seconds() > 0 && plan.burnInSeconds() >= run.limits().seconds()) {
       throw new IllegalArgumentException(
-          "trial.burn-in of "
-              + plan.burnInSeconds()
-              + " s leaves nothing of run.seconds = "
-              + run.limits().seconds());
+          "trial.burn-in of %s s leaves nothing of run.seconds = %s"
+              .formatted(plan.burnInSeconds(), run.limits().seconds()));
     }
   }
 

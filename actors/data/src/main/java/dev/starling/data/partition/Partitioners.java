@@ -1,5 +1,6 @@
 package dev.starling.data.partition;
 
+import dev.starling.check.Check;
 import dev.starling.data.DataSet;
 import dev.starling.data.NearestName;
 import dev.starling.random.RandomStream;
@@ -123,9 +124,7 @@ public final class Partitioners {
   }
 
   private static String bare(String spec, String argument) {
-    if (!argument.isEmpty()) {
-      throw new IllegalArgumentException("split '" + spec + "' takes no argument");
-    }
+    Check.argument(argument.isEmpty(), "split '%s' takes no argument", spec);
     return spec;
   }
 

@@ -63,8 +63,7 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
   public Integer call() {
     RunDirectory directory = RunDirectory.open(folder);
     RunIdentity first = directory.readSummary().run();
-    KernelRecord.select(directory.versions())
-        .ifPresent(warning -> console.people().println("starling: warning: " + warning));
+    KernelRecord.select(directory.versions()).ifPresent(console::warn);
     if (!first.host().equals(VIRTUAL)) {
       boolean same = RecordedLearner.replay(directory, first.id(), console);
       return conclude(same, directory);

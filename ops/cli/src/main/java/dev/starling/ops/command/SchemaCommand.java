@@ -1,5 +1,6 @@
 package dev.starling.ops.command;
 
+import dev.starling.check.Check;
 import dev.starling.data.ColumnList;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
@@ -146,10 +147,8 @@ public final class SchemaCommand extends BaseCommand implements Runnable {
     SiteSelectionOptions.refuse(spec, "needs --sites", ClusterOption.NAMES);
     SiteSelectionOptions.refuse(spec, "needs --sites", List.of("--format"));
     selection.requireUnused();
-    if (place == null) {
-      throw new IllegalArgumentException(
-          "name a table or a site's directory, or use --cluster HOST --sites");
-    }
+    Check.argument(
+        place != null, "name a table or a site's directory, or use --cluster HOST --sites");
     boolean isSite =
         Files.isDirectory(place)
             && (Files.exists(SiteTables.in(place, SiteMapping.of(Map.of())).trainFile())
@@ -170,9 +169,8 @@ public final class SchemaCommand extends BaseCommand implements Runnable {
         spec,
         "cannot be combined with --sites: each site applies its own policy",
         List.of("--check", "--min-rows"));
-    if (place != null || target == null) {
-      throw new IllegalArgumentException("--sites needs --target COLUMN, and no file or directory");
-    }
+    Check.argument(
+        place == null && target != null, "--sites needs --target COLUMN, and no file or directory");
     SiteSelection selected = selection.selection();
     Map<String, String> settings =
         new TreeMap<>(

@@ -5,6 +5,7 @@ import dev.starling.data.Target;
 import dev.starling.ops.predict.ColumnImportances;
 import dev.starling.summary.ClassScore;
 import dev.starling.summary.ClassesSummary;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
 
@@ -21,6 +22,7 @@ import java.util.Objects;
  * @param importances null if they were not measured
  * @param importanceCommand the command to name in place of the importances; null to name none
  */
+@RecordBuilder
 public record ModelReport(
     Target target,
     String rowsName,
@@ -29,7 +31,8 @@ public record ModelReport(
     LossCurves curve,
     RowPredictions predictions,
     ColumnImportances importances,
-    String importanceCommand) {
+    String importanceCommand)
+    implements ModelReportBuilder.With {
   public ModelReport {
     Objects.requireNonNull(target, "target");
     Objects.requireNonNull(rowsName, "rowsName");
@@ -47,21 +50,6 @@ public record ModelReport(
                 target.name(), classes.rows().stream().map(ClassScore::name).toList())
             : target;
     return new ModelReport(scored, rowsName, scores, List.of(), null, null, null, null);
-  }
-
-  public ModelReport withNotes(List<String> sentences) {
-    return new ModelReport(
-        target, rowsName, scores, sentences, curve, predictions, importances, importanceCommand);
-  }
-
-  public ModelReport withCurve(LossCurves losses) {
-    return new ModelReport(
-        target, rowsName, scores, notes, losses, predictions, importances, importanceCommand);
-  }
-
-  public ModelReport withPredictions(RowPredictions rows) {
-    return new ModelReport(
-        target, rowsName, scores, notes, curve, rows, importances, importanceCommand);
   }
 
   /** Returns a copy that shows {@code measured}, or names {@code command} if that is null. */

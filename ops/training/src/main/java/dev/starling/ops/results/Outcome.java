@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * @param hashes identify a simulation; empty in real time, where no two runs are equal
  * @param draws hashes of the seeded draws in real time; empty in a simulation, whose {@code hashes}
  *     cover them
- * @param stoppedBy as in {@link RunResult}
+ * @param stoppedBy who has stopped the run; empty unless that was somebody other than the owner
  */
 public record Outcome(
     RunMeasurements measured,

@@ -94,7 +94,7 @@ public final class ResultFiles {
     }
     outcome.hashes().ifPresent(hashes -> text.println("hashes      " + hashes.text()));
     if (request.json() || console.needsCopyOfWarnings()) {
-      ProblemText.lines(summary).forEach(line -> console.people().println("starling: " + line));
+      ProblemText.lines(summary).forEach(console::note);
     }
   }
 

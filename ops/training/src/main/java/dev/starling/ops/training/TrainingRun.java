@@ -182,13 +182,13 @@ public final class TrainingRun {
             request.quiet(),
             "the nodes are reading their data",
             () -> LocalSurvey.apply(heldOut, trainer::nodes, warnings::add));
-    warnings.forEach(warning -> console.people().println("starling: warning: " + warning));
+    warnings.forEach(console::warn);
     return surveyed;
   }
 
   private ExitCode execute(RunAssembly assembly, RunDisplay page) throws InterruptedException {
     if (request.isResumed()) {
-      request.begun().lines().forEach(line -> console.people().println("starling: " + line));
+      request.begun().lines().forEach(console::note);
       rows.addAll(request.begun().rows());
     }
     model = ModelFiles.of(directory, assembly);
@@ -216,7 +216,7 @@ public final class TrainingRun {
         ResultFiles.discard(directory, fault);
       }
       if (interruption.isRequested() && fault instanceof RunFailedException) {
-        console.people().println("starling: " + fault.getMessage());
+        console.note(fault.getMessage());
         return ExitCode.INTERRUPTED;
       }
       throw fault;
@@ -286,7 +286,7 @@ public final class TrainingRun {
     CountDownLatch enough = new CountDownLatch(1);
     interruption.noticeWith(() -> {});
     interruption.answerWith(enough::countDown);
-    console.people().println("starling: close the page or press Ctrl-C to exit");
+    console.note("close the page or press Ctrl-C to exit");
     page.awaitLastViewer(enough);
   }
 
@@ -306,9 +306,7 @@ public final class TrainingRun {
 
   private void tellHowToFollow(LostContactException lost) {
     if (!lost.isFollowed()) {
-      console
-          .people()
-          .println("starling: if the run is still active, reattach with " + resumeCommand());
+      console.note("if the run is still active, reattach with " + resumeCommand());
     }
   }
 
@@ -425,9 +423,7 @@ public final class TrainingRun {
                       : assembly.data().test().size()));
     }
     assembly.data().notes().forEach(note -> say("  " + note));
-    run.privacy()
-        .weakDeltaWarning(assembly.data().train().size())
-        .ifPresent(warning -> console.people().println("starling: warning: " + warning));
+    run.privacy().weakDeltaWarning(assembly.data().train().size()).ifPresent(console::warn);
     if (!run.data().placement().isLocal()) {
       say(shortened(split.shown()));
     }
