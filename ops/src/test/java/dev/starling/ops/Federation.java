@@ -359,6 +359,14 @@ final class Federation implements AutoCloseable {
     return runAs(submitter, interruption, words);
   }
 
+  /** Returns the mean of the sites' AUCs. They have too few test rows for a pooled one. */
+  static double meanAuc(JsonNode sitesJson) {
+    return sitesJson.get("sites").findValues("together").stream()
+        .mapToDouble(scores -> scores.get("rocAuc").asDouble())
+        .average()
+        .orElseThrow();
+  }
+
   static JsonNode json(Path file) throws IOException {
     return new ObjectMapper().readTree(file.toFile());
   }

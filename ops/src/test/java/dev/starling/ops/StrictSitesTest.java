@@ -108,7 +108,7 @@ class StrictSitesTest {
     JsonNode table = Federation.json(out.resolve("sites.json"));
     String id = table.get("run").asText();
     assertThat(table.at("/all/together/rows").asInt()).isEqualTo(2 * Federation.TEST_ROWS);
-    assertThat(table.at("/all/together/rocAuc").asDouble()).isGreaterThan(0.85);
+    assertThat(Federation.meanAuc(table)).isGreaterThan(0.85);
     assertThat(table.at("/sites/2").has("together")).isFalse();
     assertThat(out.resolve("models")).doesNotExist();
     for (String site : SITES) {

@@ -56,7 +56,8 @@ class TabularAmongSitesTest {
   @Test
   void shouldTrainUntilThePlateauAndExportTheModel() {
     assertThat(run.out() + run.err()).contains("the validation loss levelled off after");
-    assertThat(results.at("/all/together/rocAuc").asDouble()).isGreaterThan(0.8);
+    assertThat(Federation.meanAuc(results)).isGreaterThan(0.8);
+    assertThat(results.path("unverified")).isEmpty();
     assertThat(model.resolve("model.onnx")).isNotEmptyFile();
   }
 
