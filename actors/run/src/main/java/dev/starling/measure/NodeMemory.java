@@ -7,7 +7,7 @@ import java.lang.management.ManagementFactory;
 /**
  * Measured memory use of a node, in bytes.
  *
- * @param heapBytes Java heap after a collection
+ * @param heapBytes Java heap after a collection; 0 if it was not measured
  * @param offHeapBytes live off-heap vectors: parameters, gradients, optimizer state and workspaces
  * @param logBytes memory-mapped files: Aeron's log buffers, as mapped by driver and client
  */
@@ -15,11 +15,21 @@ public record NodeMemory(long heapBytes, long offHeapBytes, long logBytes) {
   /** Not measured. */
   public static final NodeMemory NONE = new NodeMemory(0, 0, 0);
 
-  /** Measures now; collects garbage first, which may take a while. */
-  public static NodeMemory measure() {
-    ManagementFactory.getMemoryMXBean().gc();
+  /**
+   * Fewer learners take less heap than the classes and reports of a run, so their share is not
+   * worth a full collection, which stops the node.
+   */
+  private static final int MIN_LEARNERS_FOR_HEAP = 256;
+
+  /** Measures now; for a run of many learners collects garbage first, which may take a while. */
+  public static NodeMemory measure(int learners) {
+    long heapBytes = 0;
+    if (learners >= MIN_LEARNERS_FOR_HEAP) {
+      ManagementFactory.getMemoryMXBean().gc();
+      heapBytes = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    }
     return new NodeMemory(
-        ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(),
+        heapBytes,
         ParameterVector.liveBytes(),
         ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
             .filter(pool -> pool.getName().equals("mapped"))

@@ -6,8 +6,8 @@ import dev.starling.measure.NodeMemory;
  * The memory that a run took on all nodes: usage at its end, minus usage after loading the data and
  * before creating learners.
  *
- * @param heapBytesPerLearner Java heap after a collection; null if the heap shrank by more than the
- *     run took, as with a few small learners
+ * @param heapBytesPerLearner Java heap after a collection; null if the run has few learners, or the
+ *     heap has shrunk
  * @param offHeapBytesPerLearner parameters, gradients and batches
  * @param logBytesPerLearner Aeron's memory-mapped log buffers at the end
  */

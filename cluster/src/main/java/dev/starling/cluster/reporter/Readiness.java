@@ -23,7 +23,7 @@ record Readiness(NodeMemory memory, NodeStrength strength, List<StageLoad> loads
     RunDescription run = assembly.description();
     boolean isCompared = run.isStaged() || (hasOtherHosts && maySpare(run));
     return new Readiness(
-        NodeMemory.measure(),
+        NodeMemory.measure(run.learners()),
         isCompared ? NodeStrength.measure(node.route().host(), node.clock()) : NodeStrength.UNKNOWN,
         run.isStaged() ? assembly.stageLoads() : List.of());
   }

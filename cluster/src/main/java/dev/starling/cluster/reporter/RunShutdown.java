@@ -116,7 +116,9 @@ final class RunShutdown {
   private void measure() {
     tasks.whenDone(
         node.onEachLane(Lane::snapshot)
-            .thenApplyAsync(lanes -> new Stopped(lanes, NodeMemory.measure()), blocking),
+            .thenApplyAsync(
+                lanes -> new Stopped(lanes, NodeMemory.measure(run.description().learners())),
+                blocking),
         this::score);
   }
 
