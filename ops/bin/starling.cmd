@@ -39,6 +39,9 @@ set "_flags=%_flags% -XX:CompileCommand=quiet"
 set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.cluster.lane.DutyCycle::*"
 set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.cluster.frames.*::poll"
 set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.learning.exchange.*::poll"
+set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.data.table.block.ValueType::text"
+set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.data.table.survey.ColumnSurvey::indexOf"
+set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.data.table.survey.TimeColumnGuess::add"
 rem The loops over a model are vectorized only by C2. They work in short blocks, and would pass its thresholds late.
 set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,dev.starling.params.AdamKernel::*,0.02"
 set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,dev.starling.params.FloatWindow::*,0.02"
@@ -48,7 +51,7 @@ set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.p
 rem The lanes of train share the cores with C2. With less inlining, C2 does not compile the same code into many callers.
 if "%~1"=="train" set "_flags=%_flags% -XX:InlineSmallCode=500 -XX:FreqInlineSize=80"
 rem Otherwise the loading of classes causes full collections, which stop the lanes.
-set "_flags=%_flags% -XX:MetaspaceSize=128m -Dsun.reflect.inflationThreshold=2000"
+set "_flags=%_flags% -XX:MetaspaceSize=128m -XX:YoungGenerationSizeSupplement=0 -Dsun.reflect.inflationThreshold=2000"
 
 rem Java fails to start if two garbage collectors are selected. Delayed expansion copes with quotes in the options,
 rem but would remove exclamation marks from the arguments.

@@ -352,8 +352,7 @@ final class ConvolutionBlock implements AutoCloseable {
     copyPatch(pool, patch, 0);
     Arrays.fill(byPatch, 0);
     for (int i = 0; i < active; i++) {
-      addMultiple(activeDeltas[i], patch, filterGradients[activeIndices[i]]);
-      addMultiple(activeDeltas[i], filters[activeIndices[i]], byPatch);
+      addProducts(activeDeltas[i], filters[activeIndices[i]], filterGradients[activeIndices[i]]);
     }
     int line = PATCH * channels;
     for (int down = 0; down < PATCH; down++) {
@@ -363,9 +362,10 @@ final class ConvolutionBlock implements AutoCloseable {
     }
   }
 
-  private static void addMultiple(float factor, float[] values, float[] target) {
-    for (int i = 0; i < target.length; i++) {
-      target[i] += factor * values[i];
+  private void addProducts(float delta, float[] filter, float[] byFilter) {
+    for (int i = 0; i < byFilter.length; i++) {
+      byFilter[i] += delta * patch[i];
+      byPatch[i] += delta * filter[i];
     }
   }
 

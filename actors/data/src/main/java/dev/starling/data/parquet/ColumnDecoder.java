@@ -56,8 +56,9 @@ final class ColumnDecoder {
    * @param wanted ascending indices below {@code rows}
    */
   Column next(int rows, int[] wanted, NumberText numbers) throws IOException {
-    ColumnBuilder column = new ColumnBuilder(cells.type(), numbers);
     char[] entryOfId = new char[dictionary == null ? 0 : dictionary.getMaxId() + 1];
+    int distinct = Math.min(wanted.length, dictionary == null ? BATCH_ROWS : entryOfId.length);
+    ColumnBuilder column = new ColumnBuilder(cells.type(), numbers, wanted.length, distinct);
     int[] ranks = new int[Math.min(rows, BATCH_ROWS)];
     int[] chosen = new int[ranks.length];
     int first = 0;

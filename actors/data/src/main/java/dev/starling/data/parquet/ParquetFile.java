@@ -483,7 +483,8 @@ public final class ParquetFile {
           Parallel.forEach(
               elements.length,
               i -> {
-                ColumnBuilder column = new ColumnBuilder(type, selection.numbers());
+                ColumnBuilder column =
+                    new ColumnBuilder(type, selection.numbers(), wanted.length, 0);
                 for (int row : wanted) {
                   column.add(column.entryOfNumber(elements[i][row]));
                 }

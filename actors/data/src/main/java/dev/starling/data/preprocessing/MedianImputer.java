@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import org.apache.commons.math3.util.KthSelector;
 
 /** Imputes missing values in numeric columns with the column's median. */
 public final class MedianImputer {
@@ -45,7 +46,7 @@ public final class MedianImputer {
   private static float median(List<float[]> sets, int position, int width) {
     int rows = sets.stream().mapToInt(set -> set.length / width).sum();
     int stride = 1 + rows / MEDIAN_ROWS;
-    float[] values = new float[rows / stride + sets.size()];
+    double[] values = new double[rows / stride + sets.size()];
     int count = 0;
     for (float[] set : sets) {
       for (int row = 0; row < set.length / width; row += stride) {
@@ -55,8 +56,17 @@ public final class MedianImputer {
         }
       }
     }
-    Arrays.sort(values, 0, count);
-    return count == 0 ? 0 : (values[(count - 1) / 2] + values[count / 2]) / 2;
+    if (count == 0) {
+      return 0;
+    }
+    // Selection leaves the smaller values before the one that it finds.
+    double[] present = count == values.length ? values : Arrays.copyOf(values, count);
+    float upper = (float) new KthSelector().select(present, null, count / 2);
+    double lower = present[(count - 1) / 2];
+    for (int i = 0; i < count / 2; i++) {
+      lower = present[i] > lower ? present[i] : lower;
+    }
+    return ((float) lower + upper) / 2;
   }
 
   /**

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.commons.math3.stat.regression.SimpleRegression;
+import org.apache.commons.math3.util.KthSelector;
 
 /**
  * Finds the numeric columns whose standard deviation is set by outliers or a heavy tail, so that
@@ -124,10 +125,11 @@ public final class RobustScaling {
     return sampled;
   }
 
-  /** Sorts {@code values} and returns their upper median; NaN if there are none. */
+  /** Reorders {@code values} and returns their upper median; NaN if there are none. */
   private static double median(double[] values) {
-    Arrays.sort(values);
-    return values.length == 0 ? Double.NaN : values[values.length / 2];
+    return values.length == 0
+        ? Double.NaN
+        : new KthSelector().select(values, null, values.length / 2);
   }
 
   /** The statistics of one feature with and without its transform. */

@@ -3,7 +3,9 @@ package dev.starling.data.sample;
 import dev.starling.data.DataSet;
 import dev.starling.data.SparseRows;
 import dev.starling.random.RandomStream;
+import java.nio.LongBuffer;
 import java.util.function.IntPredicate;
+import java.util.function.ObjIntConsumer;
 
 /** The features and targets of samples, reduced to codes that are equal for equal cells. */
 public interface Cells {
@@ -47,9 +49,27 @@ public interface Cells {
    * must not change.
    */
   static long hashOf(DataSet set, int row) {
-    long[] hash = {0};
-    addRow(set, row, 0, (any, column, code) -> hash[0] += hashOfCell(column, code));
-    return hash[0];
+    return hashUnlessZero(TARGET, set.target(row)) + hashOfFeatures(set, row);
+  }
+
+  private static long hashOfFeatures(DataSet set, int row) {
+    long hash = 0;
+    if (set.isSparse()) {
+      SparseRows rows = set.sparseRows();
+      for (int entry = rows.start(row); entry < rows.start(row + 1); entry++) {
+        hash += hashUnlessZero(rows.column(entry), rows.value(entry));
+      }
+    } else {
+      float[] stored = set.storedRows();
+      for (int value = 0, width = set.layout().values(); value < width; value++) {
+        hash += hashUnlessZero(value, stored[row * width + value]);
+      }
+    }
+    return hash;
+  }
+
+  private static long hashUnlessZero(int column, float value) {
+    return value == 0 ? 0 : hashOfCell(column, Float.floatToRawIntBits(value));
   }
 
   private static long hashOfCell(int column, long code) {
@@ -58,13 +78,30 @@ public interface Cells {
 
   /** Returns the cells of data sets with one schema, one set after the other. */
   static Cells of(DataSet... sets) {
-    return (isWanted, sink) -> {
-      int sample = 0;
-      int wanted = 0;
-      for (DataSet set : sets) {
-        for (int row = 0; row < set.size(); row++) {
-          if (isWanted.test(sample++)) {
-            addRow(set, row, wanted++, sink);
+    return new Cells() {
+      @Override
+      public void forEach(IntPredicate isWanted, Sink sink) {
+        int[] wanted = {0};
+        forEachRow(isWanted, (set, row) -> addRow(set, row, wanted[0]++, sink));
+      }
+
+      /** A call of a sink for each cell would take several times as long. */
+      @Override
+      public long[] hashes(IntPredicate isWanted, int count, boolean includesTarget) {
+        LongBuffer hashes = LongBuffer.allocate(count);
+        forEachRow(
+            isWanted,
+            (set, row) -> hashes.put(includesTarget ? hashOf(set, row) : hashOfFeatures(set, row)));
+        return hashes.array();
+      }
+
+      private void forEachRow(IntPredicate isWanted, ObjIntConsumer<DataSet> action) {
+        int sample = 0;
+        for (DataSet set : sets) {
+          for (int row = 0; row < set.size(); row++) {
+            if (isWanted.test(sample++)) {
+              action.accept(set, row);
+            }
           }
         }
       }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Finds duplicate rows, as a repeated export or oversampling leaves them. A model that memorizes a
@@ -187,16 +188,21 @@ public final class RowCopies {
     int size = Math.min(SAMPLED_ROWS, distinct.length);
     int[] sample = new int[size];
     Arrays.setAll(sample, i -> rows[distinct[(int) ((long) i * distinct.length / size)]]);
-    Map<Integer, Map<Long, Integer>> counts = new HashMap<>();
+    Map<Integer, LongStream.Builder> columns = new HashMap<>();
     cells.forEach(
         among(sample),
         (row, column, code) ->
-            counts.computeIfAbsent(column, any -> new HashMap<>()).merge(code, 1, Integer::sum));
+            columns.computeIfAbsent(column, any -> LongStream.builder()).add(code));
     Map<Integer, Double> chances = new TreeMap<>();
-    counts.forEach(
-        (column, ofCodes) -> {
-          double leftOut = size - ofCodes.values().stream().mapToDouble(each -> each).sum();
-          double pairs = ofCodes.values().stream().mapToDouble(each -> (double) each * each).sum();
+    columns.forEach(
+        (column, codes) -> {
+          int[] values = numbered(codes.build().toArray());
+          int[] counts = new int[values.length];
+          double pairs = 0;
+          for (int value : values) {
+            pairs += 2 * counts[value]++ + 1; // (n + 1)² − n²
+          }
+          double leftOut = size - values.length;
           chances.put(column, (pairs + leftOut * leftOut) / size / size);
         });
     return chances;

@@ -8,11 +8,7 @@ import dev.starling.data.Listing;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -129,29 +125,34 @@ public final class SplitWarnings {
       IntStream.range(0, values.length).forEach(i -> line.addData(values[i], targets[i]));
       return !isCategory && 1 - line.getRSquare() <= LEAK_ERROR_SHARE;
     }
-    Map<Double, Map<Double, Integer>> counts = new TreeMap<>();
-    Map<Double, Integer> totals = new HashMap<>();
+    int[] totals = new int[classes];
+    long[] sorted = new long[values.length];
     for (int i = 0; i < values.length; i++) {
-      counts
-          .computeIfAbsent(values[i], value -> new TreeMap<>())
-          .merge(targets[i], 1, Integer::sum);
-      totals.merge(targets[i], 1, Integer::sum);
+      // These bits sort as the floats do, and the class follows them.
+      int bits = Float.floatToRawIntBits((float) values[i]);
+      sorted[i] = ((long) (bits ^ (bits >> 31 >>> 1)) << 32) | (long) targets[i];
+      totals[(int) targets[i]]++;
     }
+    Arrays.sort(sorted);
     // Predict each value's majority class. Numbers must form one interval per class, and a category
     // that occurs once proves nothing.
     int errors = 0;
     int intervals = 0;
-    double previous = -1;
-    for (Map<Double, Integer> ofValue : counts.values()) {
-      Map.Entry<Double, Integer> majority =
-          Collections.max(ofValue.entrySet(), Map.Entry.comparingByValue());
-      int samples = ofValue.values().stream().mapToInt(count -> count).sum();
-      errors += isCategory && samples == 1 ? 1 : samples - majority.getValue();
-      intervals += majority.getKey() == previous ? 0 : 1;
-      previous = majority.getKey();
+    for (int from = 0, to = 0, previous = -1; from < sorted.length; from = to) {
+      int majority = 0;
+      int most = 0;
+      for (int run = 0; to < sorted.length && sorted[to] >> 32 == sorted[from] >> 32; to++) {
+        run = to > from && sorted[to] == sorted[to - 1] ? run + 1 : 1;
+        majority = run > most ? (int) sorted[to] : majority;
+        most = Math.max(most, run);
+      }
+      errors += isCategory && to - from == 1 ? 1 : to - from - most;
+      intervals += majority == previous ? 0 : 1;
+      previous = majority;
     }
-    errors += isCategory ? 0 : Math.max(0, intervals - totals.size());
-    int constantErrors = values.length - Collections.max(totals.values());
+    int present = (int) Arrays.stream(totals).filter(count -> count > 0).count();
+    errors += isCategory ? 0 : Math.max(0, intervals - present);
+    int constantErrors = values.length - Arrays.stream(totals).max().orElseThrow();
     return constantErrors >= MIN_GROUPS && errors <= LEAK_ERROR_SHARE * constantErrors;
   }
 }

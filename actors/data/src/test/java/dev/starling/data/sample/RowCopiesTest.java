@@ -65,6 +65,18 @@ class RowCopiesTest {
     return Cells.of(set).hashes(row -> true, set.size(), true);
   }
 
+  @Test
+  void shouldHashTheRowsOfADataSetAsTheSumsOfTheirCells() throws IOException {
+    DataSet train = DataSources.open(source(twice()), SEED).train();
+    Cells whole = Cells.of(train);
+    Cells single = (isWanted, sink) -> Cells.of(train).forEach(isWanted, sink);
+
+    for (boolean includesTarget : new boolean[] {true, false}) {
+      assertThat(whole.hashes(row -> row > 0, train.size() - 1, includesTarget))
+          .isEqualTo(single.hashes(row -> row > 0, train.size() - 1, includesTarget));
+    }
+  }
+
   private void assertSplitAsBefore(List<String> rows) throws IOException {
     DataSplit data = DataSources.open(source(rows), SEED);
     assertThat(DataFingerprint.of(data, true))

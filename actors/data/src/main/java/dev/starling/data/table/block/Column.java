@@ -201,11 +201,11 @@ public final class Column {
     return selected;
   }
 
-  /** Returns an upper bound on what {@link #write} writes. */
+  /** Returns an upper bound on what {@link #write} writes, which is exact without texts. */
   int maxBytes() {
     int bytes = 5 + Character.BYTES * codes.length + Long.BYTES * values.length;
-    for (String text : texts) {
-      bytes += text == null ? 0 : 6 + 3 * text.length();
+    for (int entry = EMPTY + 1; entry < texts.length; entry++) {
+      bytes += isText(entry) ? 6 + 3 * texts[entry].length() : 0;
     }
     return bytes;
   }

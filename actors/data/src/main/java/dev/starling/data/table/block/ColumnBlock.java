@@ -30,10 +30,16 @@ public record ColumnBlock(
    * of the heap.
    */
   public static final int MAX_CELLS =
-      (int) Math.min(1 << 19, Runtime.getRuntime().maxMemory() / 1024 / (Parallel.THREADS + 2));
+      (int) Math.min(1 << 21, Runtime.getRuntime().maxMemory() / 1024 / (Parallel.THREADS + 2));
+
+  /** The cells of a block that stays in the CPU cache. */
+  private static final int CACHED_CELLS = Math.min(1 << 19, MAX_CELLS);
 
   /** Limits a block of long cells. */
-  public static final int MAX_CHARS = 8 * MAX_CELLS;
+  public static final int MAX_CHARS = 8 * CACHED_CELLS;
+
+  /** With fewer rows, a wide table's dictionaries would cost more than its cells. */
+  private static final int WIDE_ROWS = 2048;
 
   /** Codes have 16 bits. */
   private static final int MAX_ROWS = 1 << 15;
@@ -46,7 +52,8 @@ public record ColumnBlock(
   }
 
   public static int maxRows(int width) {
-    return Math.max(1, Math.min(MAX_ROWS, MAX_CELLS / width));
+    int wanted = Math.min(MAX_ROWS, Math.max(WIDE_ROWS, CACHED_CELLS / width));
+    return Math.max(1, Math.min(wanted, MAX_CELLS / width));
   }
 
   /** Returns how many blocks may be decoded in advance; none if a few rows fill a block. */
@@ -113,7 +120,7 @@ public record ColumnBlock(
       starts.put(out.position());
       column.write(out);
     }
-    return Arrays.copyOf(bytes, out.position());
+    return out.hasRemaining() ? Arrays.copyOf(bytes, out.position()) : bytes;
   }
 
   public static ColumnBlock fromBytes(byte[] bytes) {

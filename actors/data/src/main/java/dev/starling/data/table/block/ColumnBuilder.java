@@ -12,19 +12,29 @@ import java.util.Arrays;
 public final class ColumnBuilder {
   private final ValueType type;
   private final NumberText numbers;
-  private char[] codes = new char[4];
+  private char[] codes;
   private int rows;
 
   /** The bits of each typed value, and the hash code of each text. */
-  private long[] keys = new long[4];
+  private long[] keys;
 
-  private String[] texts = {"", null, null, null};
+  private String[] texts;
   private int entries = 1;
-  private char[] slots = new char[4 * keys.length];
+  private char[] slots;
 
   public ColumnBuilder(ValueType type, NumberText numbers) {
+    this(type, numbers, 0, 0);
+  }
+
+  /** Creates a builder that need not grow up to these numbers of rows and of distinct cells. */
+  public ColumnBuilder(ValueType type, NumberText numbers, int rows, int distinct) {
     this.type = type;
     this.numbers = numbers;
+    codes = new char[Math.max(4, rows)];
+    keys = new long[Math.max(4, distinct + 2)];
+    texts = new String[keys.length];
+    texts[Column.EMPTY] = "";
+    slots = new char[4 * Integer.highestOneBit(keys.length)];
   }
 
   public int rows() {
@@ -144,6 +154,7 @@ public final class ColumnBuilder {
             texts[entry] == null
                 ? keys[entry]
                 : Double.doubleToRawLongBits(numbers.of(texts[entry])));
-    return new Column(type, Arrays.copyOf(codes, rows), values, Arrays.copyOf(texts, entries));
+    char[] used = rows == codes.length ? codes : Arrays.copyOf(codes, rows);
+    return new Column(type, used, values, Arrays.copyOf(texts, entries));
   }
 }
