@@ -148,7 +148,7 @@ class LengthRulesTest {
   @Test
   void shouldRefuseToValidateAStage() {
     assertThatThrownBy(() -> load("run.stages=2", "run.keep-best=on"))
-        .hasMessageContaining("cannot be used with DP-SGD, pipeline stages");
+        .hasMessageContaining("cannot be used with DP-SGD or pipeline stages");
   }
 
   @Test

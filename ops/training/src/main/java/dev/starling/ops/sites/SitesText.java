@@ -76,7 +76,11 @@ final class SitesText {
                 Locale.ROOT,
                 "the validation loss levelled off after %,d updates",
                 curve.anneal().fromUpdates())
-            : "the run ended before the validation loss had levelled off";
+            : curve.bestUpdates() > 0
+                    && curve.points().stream()
+                        .anyMatch(point -> point.updates() > curve.bestUpdates())
+                ? "the last model was not the best"
+                : "the run ended before the validation loss had levelled off";
     return curve.points().stream()
         .filter(point -> point.updates() == curve.bestUpdates())
         .findFirst()
