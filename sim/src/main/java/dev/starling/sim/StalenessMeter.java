@@ -66,18 +66,11 @@ final class StalenessMeter {
       grid.setUpdateLength(cluster.machines().updateLength());
     }
     for (int id = cluster.live().nextSetBit(0); id >= 0; id = cluster.live().nextSetBit(id + 1)) {
-      record(cluster.learner(id));
+      Learner learner = cluster.learner(id);
+      grid.record(id, index, learner.versions(), learner.state() == LearnerState.AWAITING_MODEL);
     }
     index++;
     noteWindow();
-  }
-
-  private void record(Learner learner) {
-    if (learner.state() == LearnerState.AWAITING_MODEL) {
-      grid.recordAwaiting(learner.id(), index, learner.versions());
-    } else {
-      grid.record(learner.id(), index, learner.versions());
-    }
   }
 
   /** Returns whether the burn-in has ended and the window has begun. */

@@ -74,7 +74,8 @@ final class GridRow {
   /**
    * Records the version vector of {@code holder}, and its own version if it is a tracked origin.
    */
-  void put(int holder, VersionVector vector) {
+  void put(int holder, VersionVector vector, boolean isAwaiting) {
+    awaiting.set(holder, isAwaiting);
     if (known.length == 0) {
       known = new long[learners][];
     }
@@ -86,12 +87,6 @@ final class GridRow {
     if (vector.ownColumn() >= 0) {
       putNewest(vector.ownColumn(), vector.own());
     }
-  }
-
-  /** Records a learner that is waiting for a model, and so holds nothing that could be stale. */
-  void putAwaiting(int learner, VersionVector vector) {
-    put(learner, vector);
-    awaiting.set(learner);
   }
 
   /** Returns the holders that are waiting for a model; must not be modified. */

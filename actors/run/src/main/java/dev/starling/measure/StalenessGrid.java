@@ -154,27 +154,17 @@ public final class StalenessGrid {
   }
 
   /**
-   * Records the versions that the local {@code learner} knew at the {@link #timeNs} of {@code
-   * gridIndex}, and joins the row if it is now complete.
+   * Records the versions that the local {@code learner} knew at the {@link #timeNs} of {@code gridIndex}, and
+   * joins the row if it is now complete.
+   *
+   * @param isAwaiting whether the learner has restarted and waits for a model. It then counts as an
+   *     origin but not as a holder, because it holds nothing that could be stale.
    */
-  public synchronized void record(int learner, long gridIndex, VersionVector versions) {
+  public synchronized void record(int learner, long gridIndex, VersionVector versions, boolean isAwaiting) {
     GridRow row = open(gridIndex);
     if (row != null) {
       nextIndex = Math.max(nextIndex, gridIndex + 1);
-      row.put(learner, versions);
-      joinIfComplete(row);
-    }
-  }
-
-  /**
-   * Records a restarted learner that is waiting for a model. It counts as an origin but not as a
-   * holder, because it holds nothing that could be stale.
-   */
-  public synchronized void recordAwaiting(int learner, long gridIndex, VersionVector versions) {
-    GridRow row = open(gridIndex);
-    if (row != null) {
-      nextIndex = Math.max(nextIndex, gridIndex + 1);
-      row.putAwaiting(learner, versions);
+      row.put(learner, versions, isAwaiting);
       joinIfComplete(row);
     }
   }

@@ -179,7 +179,7 @@ public final class VirtualHost implements AutoCloseable {
       long index = grid.nextIndex();
       for (int i = 0; i < learners.length; i++) {
         int told = matrix == Matrix.EXACT ? i : learners.length - 1 - i;
-        grid.record(told, index, learners[i].versions());
+        grid.record(told, index, learners[i].versions(), false);
       }
     }
   }

@@ -88,10 +88,10 @@ final class DividedGrid {
   /** Records everybody who is there, in an order of its own on each node. */
   void record(long row) {
     for (int i = live.nextSetBit(0); i >= 0; i = live.nextSetBit(i + 1)) {
-      whole.record(i, row, vectors[i]);
+      whole.record(i, row, vectors[i], false);
     }
     for (int i = live.length() - 1; i >= 0; i = live.previousSetBit(i - 1)) {
-      nodes.get(homes[i]).record(i, row, vectors[i]);
+      nodes.get(homes[i]).record(i, row, vectors[i], false);
     }
   }
 

@@ -70,7 +70,7 @@ class GridOffsetTest {
         long own = 1 + ms / UPDATE_MS;
         VersionVector versions = new VersionVector(ORIGINS, learner, own);
         versions.raise(new long[] {own - 1, own - 1});
-        grid.record(learner, grid.nextIndex(), versions);
+        grid.record(learner, grid.nextIndex(), versions, false);
       }
     }
 

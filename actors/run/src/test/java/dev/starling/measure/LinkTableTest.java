@@ -77,7 +77,7 @@ class LinkTableTest {
       versions[id] = 1L + id;
       VersionVector vector = new VersionVector(all, id, 1 + id);
       vector.raise(versions);
-      measured.record(id, 0, vector);
+      measured.record(id, 0, vector, false);
     }
     LinkTable stalest = measured.links(new LinkLog(all));
     assertThat(stalest.rows()).hasSize(1 << 16);
@@ -117,9 +117,9 @@ class LinkTableTest {
 
   /** Origin 0 is at {@code own}; learners 1 and 2 know it at their version. */
   private void record(long index, long own, long known1, long known2) {
-    grid.record(0, index, vector(0, own, 1, 1));
-    grid.record(1, index, vector(1, known1, 1, 1));
-    grid.record(2, index, vector(2, known2, 1, 1));
+    grid.record(0, index, vector(0, own, 1, 1), false);
+    grid.record(1, index, vector(1, known1, 1, 1), false);
+    grid.record(2, index, vector(2, known2, 1, 1), false);
   }
 
   private VersionVector vector(int owner, long... columns) {

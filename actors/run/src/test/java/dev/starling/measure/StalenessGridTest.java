@@ -16,9 +16,9 @@ class StalenessGridTest {
   @Test
   void shouldCountLongerUpdatesAndKeepTheStalenessInVersions() {
     grid.setUpdateLength(4);
-    grid.record(0, 0, vector(0, 10, 4, 2));
-    grid.record(1, 0, vector(1, 7, 5, 1));
-    grid.record(2, 0, vector(2, 9, 5, 6));
+    grid.record(0, 0, vector(0, 10, 4, 2), false);
+    grid.record(1, 0, vector(1, 7, 5, 1), false);
+    grid.record(2, 0, vector(2, 9, 5, 6), false);
 
     // The pairs lack 1, 4, 3, 5, 1 and 0 versions, of which 0, 1, 1, 1, 0 and 0 are multiples of 4.
     assertThat(grid.part().summary().meanVersions()).isEqualTo(14.0 / 6);
@@ -45,23 +45,23 @@ class StalenessGridTest {
     BitSet live = new BitSet();
     live.set(1, 3);
     grid.expect(live);
-    grid.record(1, 0, vector(1, 7, 5, 0));
+    grid.record(1, 0, vector(1, 7, 5, 0), false);
     live.set(0);
     grid.expect(live);
-    grid.record(2, 0, vector(2, 9, 5, 6));
+    grid.record(2, 0, vector(2, 9, 5, 6), false);
     grid.recordOwn(new OwnVersions(new long[] {0}, new int[] {0}, new long[] {10}));
     assertThat(grid.part().summary().rows()).isZero();
 
-    grid.record(0, 0, vector(0, 10, 4, 2));
+    grid.record(0, 0, vector(0, 10, 4, 2), false);
     assertThat(grid.part().summary().mean()).isEqualTo(15 / 6.0);
   }
 
   @Test
   void shouldJoinARowWhenAllLearnersAreThere() {
-    grid.record(0, 0, vector(0, 10, 4, 2));
-    grid.record(1, 0, vector(1, 7, 5, 0));
+    grid.record(0, 0, vector(0, 10, 4, 2), false);
+    grid.record(1, 0, vector(1, 7, 5, 0), false);
     assertThat(grid.part().summary().rows()).isZero();
-    grid.record(2, 0, vector(2, 9, 5, 6));
+    grid.record(2, 0, vector(2, 9, 5, 6), false);
     StalenessSummary summary = grid.part().summary();
     // Holder 0 lacks 1 of 1 and 4 of 2; holder 1 lacks 3 of 0 and 6 of 2; holder 2 lacks 1 and 0.
     assertThat(summary.rows()).isEqualTo(1);
@@ -79,9 +79,9 @@ class StalenessGridTest {
 
   @Test
   void shouldTakeNobodyForAHolderWhoWaitsForAModel() {
-    grid.record(0, 0, vector(0, 310, 304, 302));
-    grid.recordAwaiting(1, 0, vector(1, 0, 305, 0));
-    grid.record(2, 0, vector(2, 309, 305, 306));
+    grid.record(0, 0, vector(0, 310, 304, 302), false);
+    grid.record(1, 0, vector(1, 0, 305, 0), true);
+    grid.record(2, 0, vector(2, 309, 305, 306), false);
     // Holder 0 lacks 1 of 1 and 4 of 2, holder 2 lacks 1 of 0; that of 1 would be 616 of both.
     assertThat(grid.part().summary().mean()).isEqualTo(6 / 4.0);
     assertThat(grid.part().summary().byHolder()[1]).isNaN();
@@ -93,7 +93,7 @@ class StalenessGridTest {
   @Test
   void shouldSayWhenTheNextRowIsDue() {
     assertThat(grid.nextNs()).isEqualTo(1000);
-    grid.record(0, 0, vector(0, 1, 0, 0));
+    grid.record(0, 0, vector(0, 1, 0, 0), false);
     assertThat(grid.nextIndex()).isEqualTo(1);
     assertThat(grid.nextNs()).isEqualTo(1100);
   }
@@ -123,8 +123,8 @@ class StalenessGridTest {
 
   @Test
   void shouldNotWaitForLearnersThatAreNoLongerExpected() {
-    grid.record(0, 0, vector(0, 10, 4, 2));
-    grid.record(1, 0, vector(1, 7, 5, 0));
+    grid.record(0, 0, vector(0, 10, 4, 2), false);
+    grid.record(1, 0, vector(1, 7, 5, 0), false);
     BitSet live = new BitSet();
     live.set(0, 2);
     grid.expect(live);
@@ -149,11 +149,11 @@ class StalenessGridTest {
   @Test
   void shouldDropARowThatIsOverwrittenBeforeItIsComplete() {
     for (int index = 0; index < 65; index++) {
-      grid.record(0, index, vector(0, 1, 0, 0));
+      grid.record(0, index, vector(0, 1, 0, 0), false);
     }
     assertThat(grid.part().summary().rowsDropped()).isEqualTo(1);
-    grid.record(1, 0, vector(1, 0, 1, 0));
-    grid.record(2, 0, vector(2, 0, 0, 1));
+    grid.record(1, 0, vector(1, 0, 1, 0), false);
+    grid.record(2, 0, vector(2, 0, 0, 1), false);
     assertThat(grid.part().summary().rows()).as("too late").isZero();
   }
 
@@ -163,7 +163,7 @@ class StalenessGridTest {
     int tracked = one.learnerAt(0);
     StalenessGrid sampled = new StalenessGrid(3, one, 1, 0);
     for (int i = 0; i < 3; i++) {
-      sampled.record(i, 0, new VersionVector(one, i, 8));
+      sampled.record(i, 0, new VersionVector(one, i, 8), false);
     }
     assertThat(sampled.part().summary().mean()).isEqualTo(8);
     assertThat(sampled.part().summary().coverage()).isZero();
@@ -175,7 +175,7 @@ class StalenessGridTest {
   void shouldHaveNothingToSayOfALearnerAlone() {
     Origins self = Origins.of(1, 1, 1, 0);
     StalenessGrid alone = new StalenessGrid(1, self, 1, 0);
-    alone.record(0, 0, new VersionVector(self, 0, 8));
+    alone.record(0, 0, new VersionVector(self, 0, 8), false);
     assertThat(alone.part().summary().rows()).isZero();
   }
 
@@ -195,7 +195,7 @@ class StalenessGridTest {
     for (int i = 0; i < 3; i++) {
       long[] columns = {100, 100, 100};
       columns[i] += staleness;
-      grid.record(i, index, vector(i, columns));
+      grid.record(i, index, vector(i, columns), false);
     }
   }
 

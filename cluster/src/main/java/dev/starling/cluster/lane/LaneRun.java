@@ -402,17 +402,8 @@ public final class LaneRun implements FrameRun, AutoCloseable {
 
   /** Records every learner's versions for the row that is due. */
   void recordRow() {
-    long index = nextGridIndex;
-    slots.forEach(slot -> recordIn(index, slot));
-    nextGridIndex++;
-  }
-
-  private void recordIn(long index, LearnerSlot slot) {
-    if (slot.isAwaitingModel()) {
-      grid.recordAwaiting(slot.learnerId(), index, slot.learner().versions());
-    } else {
-      grid.record(slot.learnerId(), index, slot.learner().versions());
-    }
+    long index = nextGridIndex++;
+    slots.forEach(slot -> grid.record(slot.learnerId(), index, slot.learner().versions(), slot.isAwaitingModel()));
   }
 
   void noteProgress(LearnerSlot slot) {

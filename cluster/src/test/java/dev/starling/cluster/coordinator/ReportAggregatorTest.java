@@ -390,7 +390,7 @@ class ReportAggregatorTest {
     void record(long row, long staleness) {
       for (int learner = 0; learner < LEARNERS; learner++) {
         VersionVector vector = new VersionVector(origins, learner, staleness);
-        (learner < 2 ? here : there).record(learner, row, vector);
+        (learner < 2 ? here : there).record(learner, row, vector, false);
       }
       OwnVersions told = here.takeOwn();
       here.recordOwn(there.takeOwn());

@@ -190,7 +190,7 @@ class ExchangedCountsTest {
     long[] columns = new long[LEARNERS];
     Arrays.fill(columns, 1000L * row - row % LACKS);
     vector.raise(columns);
-    grid.record(learner, row, vector);
+    grid.record(learner, row, vector, false);
   }
 
   private static OwnVersions own(int row, int first) {
