@@ -154,13 +154,14 @@ public final class StalenessGrid {
   }
 
   /**
-   * Records the versions that the local {@code learner} knew at the {@link #timeNs} of {@code gridIndex}, and
-   * joins the row if it is now complete.
+   * Records the versions that the local {@code learner} knew at the {@link #timeNs} of {@code
+   * gridIndex}, and joins the row if it is now complete.
    *
    * @param isAwaiting whether the learner has restarted and waits for a model. It then counts as an
    *     origin but not as a holder, because it holds nothing that could be stale.
    */
-  public synchronized void record(int learner, long gridIndex, VersionVector versions, boolean isAwaiting) {
+  public synchronized void record(
+      int learner, long gridIndex, VersionVector versions, boolean isAwaiting) {
     GridRow row = open(gridIndex);
     if (row != null) {
       nextIndex = Math.max(nextIndex, gridIndex + 1);

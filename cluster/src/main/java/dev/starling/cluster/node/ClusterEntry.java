@@ -253,7 +253,8 @@ final class ClusterEntry {
 
   private void await() throws Exception {
     try {
-      up.get(MAX_JOIN_SECONDS, TimeUnit.SECONDS);
+      // Without a listed seed, the node forms its cluster or is watched by the process that did.
+      up.get(settings.joins().isEmpty() ? Long.MAX_VALUE : MAX_JOIN_SECONDS, TimeUnit.SECONDS);
     } catch (TimeoutException slow) {
       throw new NodeException(
           "the cluster did not let this node join within "
