@@ -37,7 +37,7 @@ import org.agrona.CloseHelper;
 /**
  * The nodes of an experiment in real time: a long-running cluster, or JVMs on this machine. They
  * are reached or started with the settings of the first run that needs them, and serve all later
- * ones. The models stay on the nodes. Used by one thread at a time.
+ * ones. The models stay on the nodes. Thread-safe.
  */
 final class ExperimentNodes implements RealTrials.Nodes, AutoCloseable {
 
@@ -52,6 +52,7 @@ final class ExperimentNodes implements RealTrials.Nodes, AutoCloseable {
   private LocalCluster local;
   private ClusterClient client;
   private volatile RunFollower follower;
+  private boolean hasEnded;
 
   ExperimentNodes(
       SubmitOptions cluster, int jvms, Path logs, Console console, Interruption interruption) {
@@ -68,7 +69,13 @@ final class ExperimentNodes implements RealTrials.Nodes, AutoCloseable {
   }
 
   @Override
-  public RunMeasurements train(RunConfig config, BiConsumer<RunProgress, MetricsRow> reports) {
+  public synchronized RunMeasurements train(
+      RunConfig config, BiConsumer<RunProgress, MetricsRow> reports) {
+    if (hasEnded) {
+      throw new IllegalStateException("the experiment has ended");
+    }
+    // A sweep begins its next run before it learns that this one has failed.
+    hasEnded = true;
     if (client == null) {
       JvmFlags.require();
       client = cluster == null ? startJvms(config) : cluster.connect(config);
@@ -91,12 +98,14 @@ final class ExperimentNodes implements RealTrials.Nodes, AutoCloseable {
     String name =
         "the run of %s with seed %d ".formatted(NumberFormats.learners(run.learners()), run.seed());
     RateShortfall.of(measured).ifPresent(missed -> console.warn(name + missed.problem().what()));
+    hasEnded = false;
     return measured;
   }
 
   /** Ctrl-C ends the run, which a cluster would otherwise finish and keep. */
   private RunResult follow(RunDescription run, BiConsumer<RunProgress, MetricsRow> reports) {
     follower = RunFollower.withReportInterval(run.measuring().evaluationSeconds());
+    follower.waitWhile(client::isWorthWaiting);
     Runnable end = () -> client.endRun(run.id());
     follower.onQueued(
         queued -> {
@@ -117,6 +126,7 @@ final class ExperimentNodes implements RealTrials.Nodes, AutoCloseable {
           change -> {},
           share -> {});
     } catch (InterruptedException e) {
+      end.run();
       Thread.currentThread().interrupt();
       throw new RunFailedException("interrupted while run " + run.id() + " was in progress", e);
     } finally {
@@ -139,7 +149,8 @@ final class ExperimentNodes implements RealTrials.Nodes, AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    hasEnded = true;
     CloseHelper.close(client);
     if (local != null) {
       local.dismiss();

@@ -66,7 +66,7 @@ public final class RunFollower {
   }
 
   /** Sets the condition on which {@link #follow} goes on waiting after a timeout. */
-  void waitWhile(BooleanSupplier condition) {
+  public void waitWhile(BooleanSupplier condition) {
     isWorthWaiting = condition;
   }
 
