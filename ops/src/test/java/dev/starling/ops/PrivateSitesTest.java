@@ -76,7 +76,10 @@ class PrivateSitesTest {
       requireOnlyPublicFigures(sites, Federation.json(folder.resolve("first/sites.json")));
 
       Path other = Files.writeString(folder.resolve("other.json"), SCHEMA.replace("yes", "maybe"));
-      assertThat(sites.train(folder.resolve("probe"), "--schema", other.toString()).err())
+      assertThat(
+              sites
+                  .train(folder.resolve("probe"), "--schema", other.toString(), "--dp-epsilon", "1")
+                  .err())
           .contains("sites a, b: refused by rule privacy.schema");
       String refusal = train(sites, "again", "--dp-epsilon 3 --dp-delta 1e-4").err();
       assertThat(refusal).contains("refused by rule privacy.budget", "a run can ask for ε = 2.");
