@@ -1,5 +1,11 @@
 package dev.starling.config;
 
+import dev.starling.keys.Key;
+import java.util.Map;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.rundir.StoredSplit;
+import java.nio.file.Files;
+import java.util.ArrayList;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.source.ShardedTable;
@@ -50,29 +56,49 @@ public final class Sharding {
    */
   public static List<String> forNodes(
       Optional<Path> file, List<String> overrides, Supplier<Machines> cluster) {
-    Settings given = new Settings(SettingLayers.merge(SettingLayers.read(file, overrides)));
-    return shards(given, MIN_CELLS, cluster)
-        ? Stream.concat(overrides.stream(), Stream.of(Keys.SHARDED.name() + "=on")).toList()
-        : overrides;
+    return forNodes(file, overrides, MIN_CELLS, cluster);
   }
 
-  static boolean shards(Settings given, long minCells, Supplier<Machines> cluster) {
+  static List<String> forNodes(Optional<Path> file, List<String> overrides, long minCells, Supplier<Machines> cluster) {
+    List<String> sharded = new ArrayList<>(overrides);
+    Supplier<Settings> given = () -> new Settings(SettingLayers.merge(SettingLayers.read(file, sharded)));
+    Optional<ShardedTable> table = candidate(given.get(), minCells);
+    table.ifPresent(large -> sharded.addAll(holdOutKeys(given.get(), large)));
+    if (table.isEmpty() || !shards(given.get(), table.get().cells(), cluster)) {
+      return overrides;
+    }
+    sharded.add(Keys.SHARDED.name() + "=on");
+    return sharded;
+  }
+
+  /** Returns the keys that keep related rows together, or that repeat a start model's split. */
+  private static List<String> holdOutKeys(Settings given, ShardedTable table) {
+    Path from = Path.of(FilePaths.absolute(Keys.FROM.name(), given.get(Keys.FROM)));
+    Map<Key<?>, String> keys = Optional.of(from).filter(any -> !given.isDefault(Keys.FROM))
+        .flatMap(model -> StoredSplit.read(RunDirectory.at(Files.isDirectory(model) ? model : model.getParent())))
+        .filter(split -> split.shards().isPresent())
+        .map(StoredSplit::keys)
+        .orElseGet(() -> Map.of(Keys.HOLDOUT_BY, table.detectHoldOutColumn().orElse("")));
+    return keys.keySet().stream()
+        .filter(key -> !keys.get(key).isEmpty() && List.of("", Key.AUTO).contains(given.text(key.name())))
+        .map(key -> key.name() + "=" + keys.get(key)).toList();
+  }
+
+  private static Optional<ShardedTable> candidate(Settings given, long minCells) {
     String mode = given.unlessAuto(Keys.SHARDED).orElse("auto");
     DataPreview data = new DataPreview(given);
-    DataSchema known;
-    long cells;
     try {
-      if (mode.equals("off") || missing(given, data).isPresent()) {
-        return false;
-      }
-      known = data.knownSchema();
-      cells = ShardedTable.open(data.source(), data.seed(), known).cells();
+      return mode.equals("off") || missing(given, data).isPresent() ? Optional.empty()
+          : Optional.of(ShardedTable.open(data.source(), data.seed(), data.knownSchema())).filter(table -> mode.equals("on") || table.cells() >= minCells);
     } catch (DataException reportedByTheRun) {
-      return false;
+      return Optional.empty();
     }
-    if (mode.equals("auto") && cells < minCells) {
-      return false;
-    }
+  }
+
+  private static boolean shards(Settings given, long cells, Supplier<Machines> cluster) {
+    String mode = given.unlessAuto(Keys.SHARDED).orElse("auto");
+    DataPreview data = new DataPreview(given);
+    DataSchema known = data.knownSchema();
     Machines machines = cluster.get();
     // A sharded run has no baselines, which runs with these options keep while the table fits.
     boolean prefersWhole =

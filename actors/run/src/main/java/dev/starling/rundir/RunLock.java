@@ -1,11 +1,13 @@
 package dev.starling.rundir;
 
+import java.io.Closeable;
+import java.util.HashSet;
+import java.util.Set;
 import dev.starling.saved.IoErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -22,6 +24,12 @@ public final class RunLock implements AutoCloseable {
   private static final int OWNER = 0;
   private static final int WRITERS = 1;
 
+  /**
+   * The lock files that this process has open, by real path. Closing any other descriptor of such a
+   * file would release its POSIX locks, so none is opened. Guards all opening and closing.
+   */
+  private static final Set<Path> OPEN = new HashSet<>();
+
   private final Path file;
   private final FileChannel channel;
   private FileLock writing;
@@ -34,6 +42,26 @@ public final class RunLock implements AutoCloseable {
     channel =
         FileChannel.open(
             file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    OPEN.add(file);
+  }
+
+  /** Returns null if this process has the file open. */
+  private static RunLock open(Path file) throws IOException {
+    Path real = realPathOf(file);
+    synchronized (OPEN) {
+return OPEN.contains(real) ? null : new RunLock(real);
+    }
+  }
+
+  private static Path realPathOf(Path file) throws IOException {
+    return file.toAbsolutePath().resolveSibling("").toRealPath().resolve(file.getFileName());
+  }
+
+  private void closeChannel() throws IOException {
+    synchronized (OPEN) {
+      OPEN.remove(file);
+      channel.close();
+    }
   }
 
   /**
@@ -78,22 +106,26 @@ public final class RunLock implements AutoCloseable {
    * @throws IllegalArgumentException if another command has claimed it
    */
   public static RunLock claim(Path output, Path file) throws IOException {
-    RunLock lock = new RunLock(file);
+    RunLock lock = open(file);
     // A file that has vanished was deleted by the last owner, and its lock excludes nobody.
-    if (!lock.tryLock(OWNER, false) || Files.notExists(file)) {
-      lock.channel.close();
-      throw new IllegalArgumentException(
-          output + " is in use by another command: wait for it to end, or name another output");
+    if (lock != null && lock.tryLock(OWNER, false) && Files.exists(file)) {
+      lock.tryLock(WRITERS, true);
+      return lock;
     }
-    lock.tryLock(WRITERS, true);
-    return lock;
+    if (lock != null) {
+      lock.closeChannel();
+    }
+    throw new IllegalArgumentException(
+        output + " is in use by another command: wait for it to end, or name another output");
   }
 
-  /** Joins the writers of a cluster's run, among which the cluster chooses. */
+  /** Joins the writers of a cluster's run, among which the cluster chooses; null if this process is one. */
   public static RunLock share(RunDirectory directory) {
     try {
-      RunLock lock = new RunLock(directory.lock());
-      lock.tryLock(WRITERS, true);
+      RunLock lock = open(directory.lock());
+      if (lock != null) {
+        lock.tryLock(WRITERS, true);
+      }
       return lock;
     } catch (IOException fault) {
       throw unwritable(directory, fault);
@@ -107,12 +139,12 @@ public final class RunLock implements AutoCloseable {
 
   /** Returns true if a process is currently writing to the directory. */
   public static boolean isHeld(RunDirectory directory) {
-    try (FileChannel channel = FileChannel.open(directory.lock(), StandardOpenOption.WRITE)) {
-      return channel.tryLock(WRITERS, 1, false) == null;
-    } catch (OverlappingFileLockException here) {
-      return true;
+    synchronized (OPEN) {
+    try (FileChannel channel = OPEN.contains(realPathOf(directory.lock())) ? null : FileChannel.open(directory.lock(), StandardOpenOption.WRITE)) {
+      return channel == null || channel.tryLock(WRITERS, 1, false) == null;
     } catch (IOException absentOrWithoutLocks) {
       return false;
+    }
     }
   }
 
@@ -122,8 +154,6 @@ public final class RunLock implements AutoCloseable {
       FileLock lock = channel.tryLock(position, 1, isShared);
       writing = isShared ? lock : writing;
       return lock != null;
-    } catch (OverlappingFileLockException here) {
-      return false;
     } catch (IOException noLocks) {
       return true;
     }
@@ -136,7 +166,7 @@ public final class RunLock implements AutoCloseable {
       return;
     }
     try {
-      try (channel) {
+      try (Closeable closing = this::closeChannel) {
         if (writing != null) {
           writing.release();
         }

@@ -1,5 +1,7 @@
 package dev.starling.rundir;
 
+import dev.starling.keys.Keys;
+import dev.starling.keys.Key;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
@@ -181,6 +183,12 @@ public final class StoredSplit {
   /** Returns how a sharded table was cut; empty for other data. */
   public Optional<TablePlan.Counts> shards() {
     return Optional.ofNullable(document.shards());
+  }
+
+  /** Returns the seed and the column ("" for none) with which this split was drawn. */
+  public Map<Key<?>, String> keys() {
+    Draw drawn = document.drawn();
+    return drawn == null ? Map.of() : Map.of(Keys.DATA_SEED, Long.toString(drawn.seed()), Keys.HOLDOUT_BY, drawn.options().getOrDefault("holdout-by", ""));
   }
 
   /** Returns whether a run has the seed and the options with which this split was drawn. */

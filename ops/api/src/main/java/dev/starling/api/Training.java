@@ -1,5 +1,6 @@
 package dev.starling.api;
 
+import dev.starling.ops.resume.StoppedRun;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.config.Hardware;
@@ -68,18 +69,20 @@ public final class Training {
   /**
    * Validates the plan and starts the training's thread.
    *
+   * @param isStandalone whether this process trains alone
    * @param cluster connects to the cluster that will train
    * @param hardware asked when this training starts, since nodes may join while it waits
    * @param before completes when this training may start
    */
   static Training begin(
       TrainingPlan plan,
+      boolean isStandalone,
       Supplier<ClusterClient> cluster,
       Supplier<Hardware> hardware,
       Future<Void> before) {
     TemporaryFolder folder = TemporaryFolder.create();
     try {
-      TrainRequest request = request(plan, folder.path());
+      TrainRequest request = request(plan, isStandalone, folder.path());
       Training training = new Training(() -> request.on(hardware), cluster, folder, before);
       training.thread.start();
       return training;
@@ -92,7 +95,7 @@ public final class Training {
     }
   }
 
-  private static TrainRequest request(TrainingPlan plan, Path folder) {
+  private static TrainRequest request(TrainingPlan plan, boolean isStandalone, Path folder) {
     List<String> keys = new ArrayList<>(List.of("bounds.enabled=false"));
     // Skip the report if the run directory will be deleted anyway.
     keys.add("output.report=" + (plan.directory() != null));
@@ -108,6 +111,10 @@ public final class Training {
     RunDescription run = config.describe();
     run = run.withId(RunId.next(run.seed()));
     Path directory = plan.directory() == null ? folder.resolve("run") : plan.directory();
+    // Samples and networks from memory lie in the temporary folder, where no later process looks.
+    if (isStandalone && plan.directory() != null && StoppedRun.isResumable(run) && folder.toFile().list().length == 0) {
+      run = run.withCheckpoints(StoppedRun.inside(directory, run.checkpoints().onOneMachine()));
+    }
     return new TrainRequest(
         config,
         run,

@@ -1,5 +1,8 @@
 package dev.starling.api;
 
+import dev.starling.ops.resume.RunStorage;
+import dev.starling.ops.resume.StoppedRun;
+import java.util.concurrent.CountDownLatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -49,6 +52,19 @@ class StarlingNodeTest {
       rows[row] = new float[] {row % 20, 100 * (row / 20)};
     }
     return rows;
+  }
+
+  @Test
+  void shouldSaveCheckpointsInAKeptDirectoryWithoutAnOption() throws Exception {
+    Path run = folder.resolve("run");
+    Training training = node.train(TrainingPlan.of(TrainingData.read("digits")).learners(2).updates(10_000_000).set("checkpoint.interval", "100ms").keepIn(run));
+    CountDownLatch due = new CountDownLatch(1);
+    training.onProgress(progress -> { if (progress.seconds() > 1) { due.countDown(); } });
+    due.await();
+    training.stop();
+    training.await();
+
+    assertThat(StoppedRun.find(run, RunStorage.LOCAL).directory().root()).isEqualTo(run);
   }
 
   @Test

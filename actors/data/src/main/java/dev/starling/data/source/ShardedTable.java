@@ -1,5 +1,9 @@
 package dev.starling.data.source;
 
+import dev.starling.data.frozen.ReadingVersion;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.table.TableFile;
+import dev.starling.data.table.RelatedRows;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
@@ -54,6 +58,7 @@ public final class ShardedTable {
   /** The names of the sets. Those of the held-out sets are also the options for their files. */
   private static final List<String> SETS = List.of("train", "validation", "test");
 
+  private static final int HEAD_CELLS = 2_000_000;
   private static final int DIGESTED_BYTES = 1 << 16;
   private static final AtomicReference<ShardedTable> LATEST = new AtomicReference<>();
 
@@ -214,6 +219,25 @@ public final class ShardedTable {
             .mapToLong(file -> FileSamples.input(file.path(), file, null).expectedRows())
             .sum();
     return (table.expectedRows() + others) * table.columns();
+  }
+
+  /**
+   * Returns the value of {@code holdout-by} for the {@link RelatedRows} among the first rows; empty
+   * if there are none, or if a test file or that option decides the test set.
+   */
+  public Optional<String> detectHoldOutColumn() {
+    SourceSpec source = key.source();
+    if (source.has("test") || source.has(FileSplit.HOLDOUT_BY) || !ReadingVersion.of(source).has(ReadingRule.RELATED_ROWS)) {
+      return Optional.empty();
+    }
+    try (TableFile head = new TableFile(FileSamples.input(source.path(), source, null).head(HEAD_CELLS / table.columns()))) {
+      head.keepRelatingColumns();
+      return new RelatedRows(head.open(source, new ArrayList<>())).keys(false).findFirst()
+          .map(found -> (found.times() == null ? "group:" : "time:") + found.column().name());
+    } catch (DataException tooAlike) {
+      // The first rows of a sorted table may have one class. The survey reports real faults.
+      return Optional.empty();
+    }
   }
 
   /** Returns {@link ChunkedTable#splitPoints}. Nodes get them from the submitter instead. */

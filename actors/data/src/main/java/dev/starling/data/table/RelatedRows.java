@@ -33,6 +33,8 @@ public final class RelatedRows {
   /** Such a date stands for an age, and says nothing of when a row was recorded. */
   private static final Pattern BIRTH = Pattern.compile("(?i).*birth.*|dob|born");
 
+  private static final Pattern CODE = Pattern.compile("[^\\s\\d]*+( (?=\\d))?\\d\\S*");
+
   private static final int MIN_PERSONS = 10;
 
   /** A column with fewer values, such as {@code airline_id}, is an ordinary category. */
@@ -157,9 +159,24 @@ public final class RelatedRows {
         .filter(column -> IDENTIFIER.matcher(format.nameOf(column)).matches() == byName)
         .filter(column -> mayIdentify(column, byName))
         .limit(MAX_COLUMNS)
+        .filter(column -> !isTopic(column))
         .mapToObj(column -> new Key(named(column), groups(column), null))
         .filter(key -> repeat(key.groups) && areMany(key.column.name(), key.groups))
         .filter(key -> byName || sharesTargets(key.groups));
+  }
+
+  /** The subjects of a study are numbers or codes, unlike those of a school or a letter. */
+  private boolean isTopic(int column) {
+    String name = format.nameOf(column);
+    return name.equalsIgnoreCase("subject")
+        && 2 * samples.cells(name).stream().filter(CODE.asMatchPredicate()).count() < samples.size();
+  }
+
+  /** Returns whether the options name a key's column as a feature. */
+  public boolean isAskedFor(Key key) {
+    TableOptions options = samples.table().options();
+    return Stream.of(options.categorical(), options.keep())
+        .anyMatch(names -> format.columnsOf(names, samples.name()).contains(samples.indexOf(key.column.name())));
   }
 
   private boolean sharesTargets(int[] groups) {

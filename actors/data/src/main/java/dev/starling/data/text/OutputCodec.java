@@ -1,5 +1,7 @@
 package dev.starling.data.text;
 
+import io.airlift.compress.zstd.ZstdInputStream;
+import java.io.InputStream;
 import io.airlift.compress.zstd.ZstdOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -55,6 +57,11 @@ public enum OutputCodec {
       throw new UncheckedIOException(fault);
     }
     return packed.toByteArray();
+  }
+
+  /** Opens the decompressed content of a written file. */
+  public static InputStream open(Path file) throws IOException {
+    return of(file) == ZSTD ? new ZstdInputStream(DataFile.open(file)) : DataFile.open(file);
   }
 
   private OutputStream compressing(OutputStream out) throws IOException {

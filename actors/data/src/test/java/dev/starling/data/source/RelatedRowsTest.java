@@ -68,6 +68,24 @@ class RelatedRowsTest {
   }
 
   @Test
+  void shouldTakeASubjectForAPersonOnlyIfItsValuesAreCodes() throws IOException {
+    List<String> subjects = List.of("Art Biology Chemistry Drama English French German History Latin Maths Music Physics".split(" "));
+    Path school = write("s.csv", "Subject,x,y", i -> subjects.get(i % 12) + "," + noise(i) + "," + noise(-1 - i));
+
+    assertThat(columns(open(school.toString()))).contains("Subject");
+    assertThat(columns(open(visits("v.csv", "subject", "S", 0).toString()))).containsExactly("x");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"categorical=patient", "keep=patient", "categorical=1"})
+  void shouldKeepAnIdentifierThatTheUserAsksFor(String option) throws IOException {
+    DataSplit data = open(visits("v.csv", "patient", "P", 0) + "?" + option);
+
+    assertThat(columns(data)).contains("patient");
+    assertThat(keepsTogether(data, PERSONS)).isTrue();
+  }
+
+  @Test
   void shouldValidateOnNewPersonsOnlyIfTheTestFileHasThem() throws IOException {
     Path file = visits("v.csv", "patient", "P", 0);
 

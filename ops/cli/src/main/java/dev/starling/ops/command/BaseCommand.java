@@ -1,5 +1,7 @@
 package dev.starling.ops.command;
 
+import org.apache.commons.lang3.exception.ExceptionUtils;
+import dev.starling.ops.predict.OutputFile;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
 import java.io.IOException;
@@ -27,13 +29,13 @@ public abstract class BaseCommand {
     console.println("starling: " + line);
   }
 
-  /** Writes a file, and creates its directory if necessary. */
-  static void writeFile(Path file, byte[] bytes) {
+  /** Claims and writes a file, and creates its directory if necessary. */
+  void writeFile(Path file, byte[] bytes) {
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());
-      Files.write(file, bytes);
+      OutputFile.write(file, interruption, out -> out.write(bytes));
     } catch (IOException fault) {
-      throw new UncheckedIOException("cannot write " + file + ": " + fault.getMessage(), fault);
+      throw new UncheckedIOException("cannot write " + file + ": " + ExceptionUtils.getRootCause(fault).getMessage(), fault);
     }
   }
 }

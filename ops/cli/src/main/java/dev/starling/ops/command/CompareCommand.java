@@ -1,5 +1,6 @@
 package dev.starling.ops.command;
 
+import dev.starling.rundir.RunLock;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.options.ComparedRuns;
 import dev.starling.ops.report.ComparisonPage;
@@ -143,7 +144,7 @@ public final class CompareCommand extends BaseCommand implements Runnable {
     boolean alone = out.toString().endsWith(".html");
     Path page = alone ? out.toAbsolutePath() : out.resolve(PAGE);
     Optional<Plot> plot;
-    try {
+    try (RunLock held = alone ? null : RunLock.claim(RunDirectory.at(out))) {
       plot = Plots.comparison(series, summaries.get(0).accuracy() != null, axis);
       if (plot.isPresent()) {
         String html = ComparisonPage.render(summaries, series, axis, command());
@@ -155,7 +156,7 @@ public final class CompareCommand extends BaseCommand implements Runnable {
             out.resolve(plot.get().name() + ".svg"),
             plot.get().toSvg().getBytes(StandardCharsets.UTF_8));
       }
-    } catch (UncheckedIOException cannotWrite) {
+    } catch (UncheckedIOException | IllegalArgumentException cannotWrite) {
       throw cannotWrite;
     } catch (RuntimeException | LinkageError | InternalError cannotDraw) {
       console.note(

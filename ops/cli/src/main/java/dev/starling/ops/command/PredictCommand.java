@@ -150,7 +150,9 @@ public final class PredictCommand extends BaseCommand implements Callable<Intege
     Predictions predictions =
         new Predictions(saved, decision, Runtime.getRuntime().availableProcessors());
     if (out != null) {
-      OutputFile.write(out, interruption, rows -> write(predictions, input, format, rows));
+      // The table that the model was trained on would look like its predictions.
+      boolean isAmbiguous = saved.description().data().target().name().equals("prediction");
+      OutputFile.write(out, isAmbiguous ? List.of() : input.columns(), interruption, rows -> write(predictions, input, format, rows));
     } else {
       try {
         write(

@@ -1,6 +1,8 @@
 package dev.starling.ops.predict;
 
-import dev.starling.data.DataException;
+import dev.starling.data.text.OutputCodec;
+import java.util.regex.Matcher;
+import java.util.List;
 import dev.starling.data.parquet.ParquetFile;
 import dev.starling.data.text.TextFile;
 import dev.starling.ops.process.Interruption;
@@ -22,9 +24,11 @@ import org.agrona.IoUtil;
  * output. A target that is not a regular file, such as a pipe, is written directly. Stateless.
  */
 public final class OutputFile {
-  /** The columns that follow those of the input, in a header or in the first JSON object. */
+  /** The columns that follow those of the input. */
   private static final Pattern ADDED_COLUMNS =
-      Pattern.compile("[,;]\"?prediction_*(\":|$|[,;]\"?probability )");
+      Pattern.compile(",prediction_*(,probability .*)?$");
+
+  private static final Pattern JSON_VALUE = Pattern.compile("(?<=\"):(\"(?:[^\"\\\\]++|\\\\.)*+\"|[^,}]*)");
 
   private OutputFile() {}
 
@@ -36,21 +40,27 @@ public final class OutputFile {
   /**
    * Writes the file. One that exists keeps its permissions.
    *
+   * @param columns those of the input. A table that ends in {@code prediction} without probabilities
+   *     may be anyone's, and is replaced only if it has just these before it.
    * @throws IllegalArgumentException if it holds anything but predictions, or is being written
    * @throws IOException with the file's name, if it cannot be written
    */
-  public static void write(Path file, Interruption interruption, Content content)
+  public static void write(Path file, List<String> columns, Interruption interruption, Content content)
       throws IOException {
+    if (Files.isRegularFile(file) && Files.size(file) > 0 && !holdsPredictions(file, columns)) {
+        throw new IllegalArgumentException(
+            "--out %s exists, and does not hold predictions for these columns: remove it or name another file".formatted(file));
+    }
+    write(file, interruption, content);
+  }
+
+  /** Claims and writes a file, whatever it holds. */
+  public static void write(Path file, Interruption interruption, Content content) throws IOException {
     try {
       if (Files.exists(file) && !Files.isRegularFile(file)) {
         try (OutputStream out = Files.newOutputStream(file)) {
           content.writeTo(out);
         }
-      } else if (Files.exists(file) && Files.size(file) > 0 && !holdsPredictions(file)) {
-        throw new IllegalArgumentException(
-            "--out "
-                + file
-                + " exists, and does not hold predictions: remove it or name another file");
       } else {
         replace(
             Files.exists(file) ? file.toRealPath() : file.toAbsolutePath(), interruption, content);
@@ -87,16 +97,27 @@ public final class OutputFile {
   }
 
   /** Returns whether the file's last columns are those that {@code predict} adds, in any format. */
-  private static boolean holdsPredictions(Path file) throws IOException {
+  private static boolean holdsPredictions(Path file, List<String> columns) {
     try {
-      if (ParquetFile.isParquet(file)) {
-        return ADDED_COLUMNS.matcher(String.join(",", ParquetFile.of(file).names())).find();
-      }
-      try (BufferedReader text = TextFile.of(file, "ISO-8859-1").open()) {
-        return ADDED_COLUMNS.matcher(Objects.toString(text.readLine())).find();
-      }
-    } catch (DataException noTable) {
+      String header = plain(headerOf(file));
+      Matcher added = ADDED_COLUMNS.matcher(header);
+      return added.find() && (added.group(1) != null || header.substring(0, added.start()).equals(plain(String.join(",", columns))));
+    } catch (IOException | RuntimeException unreadable) {
       return false;
     }
+  }
+
+  private static String headerOf(Path file) throws IOException {
+    if (ParquetFile.isParquet(file)) {
+      return String.join(",", ParquetFile.of(file).names());
+    }
+    try (BufferedReader text = TextFile.of(file.toString(), () -> OutputCodec.open(file), "UTF-8").open()) {
+      return JSON_VALUE.matcher(Objects.toString(text.readLine())).replaceAll("");
+    }
+  }
+
+  /** Removes what the formats add to a list of names. */
+  private static String plain(String names) {
+    return names.replace(';', ',').replaceAll("[\"'\\\\{}]", "");
   }
 }

@@ -22,7 +22,10 @@ final class TrainedRows {
 
   private static final int FORMAT = 1;
   private static final int HEADER_BYTES = Integer.BYTES + Float.BYTES;
-  private static final int MAX_HASHES = 1 << 15;
+  private static final int MAX_HASHES = 1 << 20;
+
+  /** A sketch may lack rows if its size is a power of two from this one on. */
+  private static final int MIN_FULL_SIZE = 1 << 15;
 
   /** A smaller share of trained rows hardly moves a score. */
   private static final double MIN_SHARE = 0.05;
@@ -52,7 +55,7 @@ final class TrainedRows {
       to = from + Math.min(MAX_HASHES, train.size() - from);
       int[] candidates =
           IntStream.range(from, to).map(row -> hashOf(train, row)).filter(rows::isKnown).toArray();
-      rows = rows.plus(new TrainedRows(smallest(candidates), 0));
+      rows = rows.plus(new TrainedRows(smallest(candidates, MAX_HASHES), 0));
     }
     int[] known = rows.knownAmong(heldOut);
     return new TrainedRows(rows.hashes, (float) rows.trainedShare(known));
@@ -61,7 +64,7 @@ final class TrainedRows {
   /** Returns the sketch of a model that was trained on the rows of both. */
   TrainedRows plus(TrainedRows other) {
     return new TrainedRows(
-        smallest(IntStream.concat(Arrays.stream(hashes), Arrays.stream(other.hashes)).toArray()),
+        smallest(IntStream.concat(Arrays.stream(hashes), Arrays.stream(other.hashes)).toArray(), Math.min(capacity(), other.capacity())),
         Math.max(chance, other.chance));
   }
 
@@ -94,7 +97,7 @@ final class TrainedRows {
     byte[] now = data.setOfRow();
     List<DataSet> sets = List.of(data.train(), data.validation(), data.test());
     boolean findsAll =
-        hashes.length < MAX_HASHES
+        hashes.length < capacity()
             && (chance < MIN_SHARE || shareOf(data.test()) + shareOf(data.validation()) > 0);
     byte[] kept = new byte[now.length];
     int[] next = new int[sets.size()];
@@ -131,7 +134,7 @@ final class TrainedRows {
     float chance = in.getFloat();
     int[] hashes = new int[in.remaining() / Integer.BYTES];
     in.asIntBuffer().get(hashes);
-    return Optional.of(new TrainedRows(smallest(hashes), chance));
+    return Optional.of(new TrainedRows(smallest(hashes, MAX_HASHES), chance));
   }
 
   private int[] knownAmong(DataSet set) {
@@ -146,8 +149,13 @@ final class TrainedRows {
         / Math.max(1, known.length);
   }
 
+  private int capacity() {
+    boolean isFull = hashes.length >= MIN_FULL_SIZE && Integer.bitCount(hashes.length) == 1;
+    return isFull ? hashes.length : MAX_HASHES;
+  }
+
   private boolean isKnown(int hash) {
-    return hashes.length < MAX_HASHES || hash <= hashes[hashes.length - 1];
+    return hashes.length < capacity() || hash <= hashes[hashes.length - 1];
   }
 
   private boolean isTrained(int hash) {
@@ -159,11 +167,11 @@ final class TrainedRows {
   }
 
   /** Sorts {@code all} in place. */
-  private static int[] smallest(int[] all) {
+  private static int[] smallest(int[] all, int most) {
     Arrays.sort(all);
     return IntStream.range(0, all.length)
         .filter(i -> i == 0 || all[i] != all[i - 1])
-        .limit(MAX_HASHES)
+        .limit(most)
         .map(i -> all[i])
         .toArray();
   }

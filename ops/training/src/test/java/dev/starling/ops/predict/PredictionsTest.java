@@ -243,6 +243,7 @@ class PredictionsTest {
     byte[] first = Files.readAllBytes(written(WEIGHT, "height\n1\n", name));
     SavedModel classifier = model("logistic", Target.ofClasses("kind", List.of("a", "b,c")), 1, 0);
 
+    written(classifier, "height\n2\n", name);
     written(classifier, "height,prediction\n2,x\n", name);
     assertThat(Files.readAllBytes(file)).isNotEqualTo(first);
     written(WEIGHT, "height\n1\n", name);
@@ -259,7 +260,7 @@ class PredictionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"height,weight\n1,2\n", "a,prediction,b\n", "PAR1\0", "\n", "prediction"})
+  @ValueSource(strings = {"height,weight\n1,2\n", "a,prediction,b\n", "match,prediction\n1,2\n", "height,note,prediction\n1,a,2\n", "PAR1\0", "\n", "prediction"})
   void shouldReplaceNoOtherFile(String precious) throws IOException {
     Path file = Files.writeString(folder.resolve("table.csv"), precious);
     assertThatThrownBy(() -> written(WEIGHT, "height\n1\n", "table.csv"))
@@ -314,8 +315,8 @@ class PredictionsTest {
     Path file = folder.resolve(name);
     PredictionFormat format =
         PredictionFormat.of(Optional.empty(), Optional.of(file), DecimalMark.POINT);
-    OutputFile.write(
-        file, Interruption.none(), out -> on(3, model).write(input(model, text), format, out));
+    PredictionInput input = input(model, text);
+    OutputFile.write(file, input.columns(), Interruption.none(), out -> on(3, model).write(input, format, out));
     return file;
   }
 

@@ -1,5 +1,7 @@
 package dev.starling.ops.runs;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -86,6 +88,20 @@ class RunStoreTest {
         .isThrownBy(() -> RunLock.claimEmpty(used))
         .withMessageContaining("is not empty");
     assertThat(used.lock()).doesNotExist();
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "platform: reads /proc/locks")
+  void shouldKeepItsLockWhenTheSameProcessAsksForItAgain() throws IOException {
+    RunDirectory run = RunDirectory.at(folder.resolve("seed"));
+    RunDirectory alias = RunDirectory.at(Files.createSymbolicLink(folder.resolve("alias"), run.root()));
+    try (RunLock held = RunLock.claim(run)) {
+      assertThat(RunLock.isHeld(alias)).isTrue();
+      assertThatIllegalArgumentException().isThrownBy(() -> RunLock.claim(alias));
+
+      String inode = ":" + Files.getAttribute(run.lock(), "unix:ino") + " ";
+      assertThat(Files.readAllLines(Path.of("/proc/locks"))).anyMatch(line -> line.contains(inode));
+    }
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.starling.data.table.format;
 
+import java.util.function.LongPredicate;
+import java.util.NoSuchElementException;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.Parallel;
@@ -186,6 +188,49 @@ public abstract class TableInput {
 
   public void read(TableFormat format, Selection selection, Consumer<ColumnBlock> sink) {
     read(format, selection, block -> block, (block, same) -> sink.accept(block));
+  }
+
+  /** Returns a view that ends after a number of lines, and reads little beyond them. */
+  public TableInput head(long lines) {
+    TableInput all = this;
+    return new TableInput() {
+      private volatile boolean isPast;
+
+      @Override
+      public String name() {
+        return all.name();
+      }
+
+      @Override
+      public long expectedRows() {
+        return Math.min(lines, all.expectedRows());
+      }
+
+      @Override
+      public TableFormat format(TableOptions options, DataSchema known) {
+        return all.format(options, known);
+      }
+
+      @Override
+      protected long submit(TableFormat format, Selection wanted, Consumer<Supplier<ColumnBlock>> tasks) {
+        LongPredicate isInHead = line -> {
+          if (line > lines) {
+            isPast = true;
+          }
+          return line <= lines;
+        };
+        try {
+          return all.submit(format, new Selection(0, all.slices(), isInHead, wanted.columns(), wanted.numbers()), task -> {
+            tasks.accept(task);
+            if (isPast) {
+              throw new NoSuchElementException();
+            }
+          });
+        } catch (NoSuchElementException end) {
+          return lines;
+        }
+      }
+    };
   }
 
   private static final class Text extends TableInput {
