@@ -1,20 +1,20 @@
 package dev.starling.config;
 
-import dev.starling.keys.Key;
-import java.util.Map;
-import dev.starling.rundir.RunDirectory;
-import dev.starling.rundir.StoredSplit;
-import java.nio.file.Files;
-import java.util.ArrayList;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.source.ShardedTable;
 import dev.starling.data.table.ScanSurvey;
+import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.run.shard.LearnerRows;
 import dev.starling.run.shard.TableWorkers;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.rundir.StoredSplit;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -59,9 +59,11 @@ public final class Sharding {
     return forNodes(file, overrides, MIN_CELLS, cluster);
   }
 
-  static List<String> forNodes(Optional<Path> file, List<String> overrides, long minCells, Supplier<Machines> cluster) {
+  static List<String> forNodes(
+      Optional<Path> file, List<String> overrides, long minCells, Supplier<Machines> cluster) {
     List<String> sharded = new ArrayList<>(overrides);
-    Supplier<Settings> given = () -> new Settings(SettingLayers.merge(SettingLayers.read(file, sharded)));
+    Supplier<Settings> given =
+        () -> new Settings(SettingLayers.merge(SettingLayers.read(file, sharded)));
     Optional<ShardedTable> table = candidate(given.get(), minCells);
     table.ifPresent(large -> sharded.addAll(holdOutKeys(given.get(), large)));
     if (table.isEmpty() || !shards(given.get(), table.get().cells(), cluster)) {
@@ -74,22 +76,32 @@ public final class Sharding {
   /** Returns the keys that keep related rows together, or that repeat a start model's split. */
   private static List<String> holdOutKeys(Settings given, ShardedTable table) {
     Path from = Path.of(FilePaths.absolute(Keys.FROM.name(), given.get(Keys.FROM)));
-    Map<Key<?>, String> keys = Optional.of(from).filter(any -> !given.isDefault(Keys.FROM))
-        .flatMap(model -> StoredSplit.read(RunDirectory.at(Files.isDirectory(model) ? model : model.getParent())))
-        .filter(split -> split.shards().isPresent())
-        .map(StoredSplit::keys)
-        .orElseGet(() -> Map.of(Keys.HOLDOUT_BY, table.detectHoldOutColumn().orElse("")));
+    Map<Key<?>, String> keys =
+        Optional.of(from)
+            .filter(any -> !given.isDefault(Keys.FROM))
+            .flatMap(
+                model ->
+                    StoredSplit.read(
+                        RunDirectory.at(Files.isDirectory(model) ? model : model.getParent())))
+            .filter(split -> split.shards().isPresent())
+            .map(StoredSplit::keys)
+            .orElseGet(() -> Map.of(Keys.HOLDOUT_BY, table.detectHoldOutColumn().orElse("")));
     return keys.keySet().stream()
-        .filter(key -> !keys.get(key).isEmpty() && List.of("", Key.AUTO).contains(given.text(key.name())))
-        .map(key -> key.name() + "=" + keys.get(key)).toList();
+        .filter(
+            key ->
+                !keys.get(key).isEmpty() && List.of("", Key.AUTO).contains(given.text(key.name())))
+        .map(key -> key.name() + "=" + keys.get(key))
+        .toList();
   }
 
   private static Optional<ShardedTable> candidate(Settings given, long minCells) {
     String mode = given.unlessAuto(Keys.SHARDED).orElse("auto");
     DataPreview data = new DataPreview(given);
     try {
-      return mode.equals("off") || missing(given, data).isPresent() ? Optional.empty()
-          : Optional.of(ShardedTable.open(data.source(), data.seed(), data.knownSchema())).filter(table -> mode.equals("on") || table.cells() >= minCells);
+      return mode.equals("off") || missing(given, data).isPresent()
+          ? Optional.empty()
+          : Optional.of(ShardedTable.open(data.source(), data.seed(), data.knownSchema()))
+              .filter(table -> mode.equals("on") || table.cells() >= minCells);
     } catch (DataException reportedByTheRun) {
       return Optional.empty();
     }

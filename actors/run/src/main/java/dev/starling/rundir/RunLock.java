@@ -1,9 +1,7 @@
 package dev.starling.rundir;
 
-import java.io.Closeable;
-import java.util.HashSet;
-import java.util.Set;
 import dev.starling.saved.IoErrors;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -11,6 +9,8 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Advisory file lock by which a command claims its output. The operating system releases the lock
@@ -49,7 +49,7 @@ public final class RunLock implements AutoCloseable {
   private static RunLock open(Path file) throws IOException {
     Path real = realPathOf(file);
     synchronized (OPEN) {
-return OPEN.contains(real) ? null : new RunLock(real);
+      return OPEN.contains(real) ? null : new RunLock(real);
     }
   }
 
@@ -119,7 +119,10 @@ return OPEN.contains(real) ? null : new RunLock(real);
         output + " is in use by another command: wait for it to end, or name another output");
   }
 
-  /** Joins the writers of a cluster's run, among which the cluster chooses; null if this process is one. */
+  /**
+   * Joins the writers of a cluster's run, among which the cluster chooses; null if this process is
+   * one.
+   */
   public static RunLock share(RunDirectory directory) {
     try {
       RunLock lock = open(directory.lock());
@@ -140,11 +143,14 @@ return OPEN.contains(real) ? null : new RunLock(real);
   /** Returns true if a process is currently writing to the directory. */
   public static boolean isHeld(RunDirectory directory) {
     synchronized (OPEN) {
-    try (FileChannel channel = OPEN.contains(realPathOf(directory.lock())) ? null : FileChannel.open(directory.lock(), StandardOpenOption.WRITE)) {
-      return channel == null || channel.tryLock(WRITERS, 1, false) == null;
-    } catch (IOException absentOrWithoutLocks) {
-      return false;
-    }
+      try (FileChannel channel =
+          OPEN.contains(realPathOf(directory.lock()))
+              ? null
+              : FileChannel.open(directory.lock(), StandardOpenOption.WRITE)) {
+        return channel == null || channel.tryLock(WRITERS, 1, false) == null;
+      } catch (IOException absentOrWithoutLocks) {
+        return false;
+      }
     }
   }
 

@@ -1,7 +1,5 @@
 package dev.starling.rundir;
 
-import dev.starling.keys.Keys;
-import dev.starling.keys.Key;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
@@ -12,6 +10,8 @@ import dev.starling.data.Deflated;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.frozen.ReadingVersion;
+import dev.starling.keys.Key;
+import dev.starling.keys.Keys;
 import dev.starling.run.LocalSurvey;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -188,7 +188,13 @@ public final class StoredSplit {
   /** Returns the seed and the column ("" for none) with which this split was drawn. */
   public Map<Key<?>, String> keys() {
     Draw drawn = document.drawn();
-    return drawn == null ? Map.of() : Map.of(Keys.DATA_SEED, Long.toString(drawn.seed()), Keys.HOLDOUT_BY, drawn.options().getOrDefault("holdout-by", ""));
+    return drawn == null
+        ? Map.of()
+        : Map.of(
+            Keys.DATA_SEED,
+            Long.toString(drawn.seed()),
+            Keys.HOLDOUT_BY,
+            drawn.options().getOrDefault("holdout-by", ""));
   }
 
   /** Returns whether a run has the seed and the options with which this split was drawn. */

@@ -1,12 +1,12 @@
 package dev.starling.config;
 
-import java.time.LocalDate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.run.shard.TableWorkers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,22 +46,43 @@ class ShardingTest {
         Sharding.Machines.of(
             TableWorkers.NONE, LongStream.of(0, HEAP_WITHOUT_ROWS_BYTES + 1000L * spareKilobytes));
 
-    assertThat(Sharding.forNodes(Optional.empty(), overrides, 3000, () -> machines).size() > overrides.size()).isEqualTo(isSharded);
+    assertThat(
+            Sharding.forNodes(Optional.empty(), overrides, 3000, () -> machines).size()
+                > overrides.size())
+        .isEqualTo(isSharded);
   }
 
   /** The first table is longer than the rows that are inspected. */
   @ParameterizedTest
-  @CsvSource({"patient, 800000, '', group:patient", "day, 3000, '', time:day", "airline, 3000, '',", "patient, 3000, none,"})
-  void shouldKeepRelatedRowsOfAShardedTableTogether(String column, int size, String stated, String detected) throws IOException {
+  @CsvSource({
+    "patient, 800000, '', group:patient",
+    "day, 3000, '', time:day",
+    "airline, 3000, '',",
+    "patient, 3000, none,"
+  })
+  void shouldKeepRelatedRowsOfAShardedTableTogether(
+      String column, int size, String stated, String detected) throws IOException {
     StringBuilder rows = new StringBuilder(column + ",x,y\n");
     for (int row = 0; row < size; row++) {
-      Object cell = column.equals("day") ? LocalDate.ofEpochDay(row) : column.equals("patient") ? row / 4 : "A" + row % 7;
+      Object cell =
+          column.equals("day")
+              ? LocalDate.ofEpochDay(row)
+              : column.equals("patient") ? row / 4 : "A" + row % 7;
       rows.append(cell + "," + row % 11 + "," + row / 100 % 50 + ".5\n");
     }
-    List<String> overrides = List.of("data.sharded=on", "data.holdout-by=" + stated, "data.source=" + Files.writeString(folder.resolve("rows.csv"), rows));
+    List<String> overrides =
+        List.of(
+            "data.sharded=on",
+            "data.holdout-by=" + stated,
+            "data.source=" + Files.writeString(folder.resolve("rows.csv"), rows));
 
-    List<String> all = Sharding.forNodes(Optional.empty(), overrides, () -> Sharding.Machines.of(TableWorkers.NONE, LongStream.empty()));
+    List<String> all =
+        Sharding.forNodes(
+            Optional.empty(),
+            overrides,
+            () -> Sharding.Machines.of(TableWorkers.NONE, LongStream.empty()));
 
-    assertThat(all.subList(overrides.size(), all.size() - 1)).isEqualTo(detected == null ? List.of() : List.of("data.holdout-by=" + detected));
+    assertThat(all.subList(overrides.size(), all.size() - 1))
+        .isEqualTo(detected == null ? List.of() : List.of("data.holdout-by=" + detected));
   }
 }

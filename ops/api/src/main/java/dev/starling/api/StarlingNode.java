@@ -101,7 +101,8 @@ public final class StarlingNode implements AutoCloseable {
       if (isClosed) {
         throw new IllegalStateException("this node is closed: start another one to train");
       }
-      Training training = Training.begin(plan, options.joins().isEmpty(), this::connect, this::hardware, turn);
+      Training training =
+          Training.begin(plan, options.joins().isEmpty(), this::connect, this::hardware, turn);
       // Wait for all earlier trainings too: this one may be stopped while they still run.
       turn = CompletableFuture.allOf(turn, training.over());
       trainings.removeIf(earlier -> earlier.over().isDone());

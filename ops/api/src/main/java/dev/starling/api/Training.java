@@ -1,6 +1,5 @@
 package dev.starling.api;
 
-import dev.starling.ops.resume.StoppedRun;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.config.Hardware;
@@ -11,6 +10,7 @@ import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.Outcome;
+import dev.starling.ops.resume.StoppedRun;
 import dev.starling.ops.runs.RunId;
 import dev.starling.ops.training.RemoteTrainer;
 import dev.starling.ops.training.RunDisplay;
@@ -112,7 +112,10 @@ public final class Training {
     run = run.withId(RunId.next(run.seed()));
     Path directory = plan.directory() == null ? folder.resolve("run") : plan.directory();
     // Samples and networks from memory lie in the temporary folder, where no later process looks.
-    if (isStandalone && plan.directory() != null && StoppedRun.isResumable(run) && folder.toFile().list().length == 0) {
+    if (isStandalone
+        && plan.directory() != null
+        && StoppedRun.isResumable(run)
+        && folder.toFile().list().length == 0) {
       run = run.withCheckpoints(StoppedRun.inside(directory, run.checkpoints().onOneMachine()));
     }
     return new TrainRequest(

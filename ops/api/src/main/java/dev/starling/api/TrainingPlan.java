@@ -103,8 +103,8 @@ public final class TrainingPlan {
   }
 
   /**
-   * Keeps the run directory, with the report and all models. The directory must be new or empty.
-   * A standalone node saves checkpoints there after a minute, for {@code starling train --resume},
+   * Keeps the run directory, with the report and all models. The directory must be new or empty. A
+   * standalone node saves checkpoints there after a minute, for {@code starling train --resume},
    * unless the samples or the network come from memory.
    */
   public TrainingPlan keepIn(Path runDirectory) {

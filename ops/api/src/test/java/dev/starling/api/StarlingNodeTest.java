@@ -1,12 +1,11 @@
 package dev.starling.api;
 
-import dev.starling.ops.resume.RunStorage;
-import dev.starling.ops.resume.StoppedRun;
-import java.util.concurrent.CountDownLatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.ops.resume.RunStorage;
+import dev.starling.ops.resume.StoppedRun;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.deeplearning4j.nn.conf.NeuralNetConfiguration;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
@@ -57,9 +57,20 @@ class StarlingNodeTest {
   @Test
   void shouldSaveCheckpointsInAKeptDirectoryWithoutAnOption() throws Exception {
     Path run = folder.resolve("run");
-    Training training = node.train(TrainingPlan.of(TrainingData.read("digits")).learners(2).updates(10_000_000).set("checkpoint.interval", "100ms").keepIn(run));
+    Training training =
+        node.train(
+            TrainingPlan.of(TrainingData.read("digits"))
+                .learners(2)
+                .updates(10_000_000)
+                .set("checkpoint.interval", "100ms")
+                .keepIn(run));
     CountDownLatch due = new CountDownLatch(1);
-    training.onProgress(progress -> { if (progress.seconds() > 1) { due.countDown(); } });
+    training.onProgress(
+        progress -> {
+          if (progress.seconds() > 1) {
+            due.countDown();
+          }
+        });
     due.await();
     training.stop();
     training.await();

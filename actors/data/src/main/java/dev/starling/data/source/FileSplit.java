@@ -229,7 +229,11 @@ final class FileSplit {
               .map(i -> rows[i])
               .toArray();
       if (RowCopies.count(ids(clients, trained)) == RowCopies.count(ids(clients, rows))) {
-                boolean isExcluded = !isByTime && known == null && !related.isAskedFor(key) && tryToExclude(key.column().name());
+        boolean isExcluded =
+            !isByTime
+                && known == null
+                && !related.isAskedFor(key)
+                && tryToExclude(key.column().name());
         heldOutWarnings.add(
             key.column().note(isByTime, isExcluded) + " (--holdout-by none splits at random)");
         return Optional.of(parts);

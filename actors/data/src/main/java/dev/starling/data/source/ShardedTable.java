@@ -1,9 +1,5 @@
 package dev.starling.data.source;
 
-import dev.starling.data.frozen.ReadingVersion;
-import dev.starling.data.frozen.ReadingRule;
-import dev.starling.data.table.TableFile;
-import dev.starling.data.table.RelatedRows;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
@@ -12,13 +8,17 @@ import dev.starling.data.Digests;
 import dev.starling.data.LoadProgress;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.frozen.ReadingRule;
+import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.sample.DataSetBuilder;
 import dev.starling.data.sample.SampleWeights;
 import dev.starling.data.sample.SplitPoints;
 import dev.starling.data.sample.SplitWarnings;
 import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.table.ChunkedTable;
+import dev.starling.data.table.RelatedRows;
 import dev.starling.data.table.ScanSurvey;
+import dev.starling.data.table.TableFile;
 import dev.starling.data.table.TableScan;
 import dev.starling.data.text.DataFile;
 import java.io.IOException;
@@ -227,12 +227,18 @@ public final class ShardedTable {
    */
   public Optional<String> detectHoldOutColumn() {
     SourceSpec source = key.source();
-    if (source.has("test") || source.has(FileSplit.HOLDOUT_BY) || !ReadingVersion.of(source).has(ReadingRule.RELATED_ROWS)) {
+    if (source.has("test")
+        || source.has(FileSplit.HOLDOUT_BY)
+        || !ReadingVersion.of(source).has(ReadingRule.RELATED_ROWS)) {
       return Optional.empty();
     }
-    try (TableFile head = new TableFile(FileSamples.input(source.path(), source, null).head(HEAD_CELLS / table.columns()))) {
+    try (TableFile head =
+        new TableFile(
+            FileSamples.input(source.path(), source, null).head(HEAD_CELLS / table.columns()))) {
       head.keepRelatingColumns();
-      return new RelatedRows(head.open(source, new ArrayList<>())).keys(false).findFirst()
+      return new RelatedRows(head.open(source, new ArrayList<>()))
+          .keys(false)
+          .findFirst()
           .map(found -> (found.times() == null ? "group:" : "time:") + found.column().name());
     } catch (DataException tooAlike) {
       // The first rows of a sorted table may have one class. The survey reports real faults.

@@ -169,14 +169,19 @@ public final class RelatedRows {
   private boolean isTopic(int column) {
     String name = format.nameOf(column);
     return name.equalsIgnoreCase("subject")
-        && 2 * samples.cells(name).stream().filter(CODE.asMatchPredicate()).count() < samples.size();
+        && 2 * samples.cells(name).stream().filter(CODE.asMatchPredicate()).count()
+            < samples.size();
   }
 
   /** Returns whether the options name a key's column as a feature. */
   public boolean isAskedFor(Key key) {
     TableOptions options = samples.table().options();
     return Stream.of(options.categorical(), options.keep())
-        .anyMatch(names -> format.columnsOf(names, samples.name()).contains(samples.indexOf(key.column.name())));
+        .anyMatch(
+            names ->
+                format
+                    .columnsOf(names, samples.name())
+                    .contains(samples.indexOf(key.column.name())));
   }
 
   private boolean sharesTargets(int[] groups) {

@@ -1,10 +1,10 @@
 package dev.starling.data.text;
 
 import io.airlift.compress.zstd.ZstdInputStream;
-import java.io.InputStream;
 import io.airlift.compress.zstd.ZstdOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

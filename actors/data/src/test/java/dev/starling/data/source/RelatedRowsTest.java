@@ -69,8 +69,15 @@ class RelatedRowsTest {
 
   @Test
   void shouldTakeASubjectForAPersonOnlyIfItsValuesAreCodes() throws IOException {
-    List<String> subjects = List.of("Art Biology Chemistry Drama English French German History Latin Maths Music Physics".split(" "));
-    Path school = write("s.csv", "Subject,x,y", i -> subjects.get(i % 12) + "," + noise(i) + "," + noise(-1 - i));
+    List<String> subjects =
+        List.of(
+            "Art Biology Chemistry Drama English French German History Latin Maths Music Physics"
+                .split(" "));
+    Path school =
+        write(
+            "s.csv",
+            "Subject,x,y",
+            i -> subjects.get(i % 12) + "," + noise(i) + "," + noise(-1 - i));
 
     assertThat(columns(open(school.toString()))).contains("Subject");
     assertThat(columns(open(visits("v.csv", "subject", "S", 0).toString()))).containsExactly("x");

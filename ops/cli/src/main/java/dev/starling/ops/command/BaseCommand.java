@@ -1,6 +1,5 @@
 package dev.starling.ops.command;
 
-import org.apache.commons.lang3.exception.ExceptionUtils;
 import dev.starling.ops.predict.OutputFile;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
@@ -35,7 +35,8 @@ public abstract class BaseCommand {
       Files.createDirectories(file.toAbsolutePath().getParent());
       OutputFile.write(file, interruption, out -> out.write(bytes));
     } catch (IOException fault) {
-      throw new UncheckedIOException("cannot write " + file + ": " + ExceptionUtils.getRootCause(fault).getMessage(), fault);
+      throw new UncheckedIOException(
+          "cannot write " + file + ": " + ExceptionUtils.getRootCause(fault).getMessage(), fault);
     }
   }
 }

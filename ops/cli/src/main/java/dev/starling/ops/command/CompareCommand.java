@@ -1,6 +1,5 @@
 package dev.starling.ops.command;
 
-import dev.starling.rundir.RunLock;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.options.ComparedRuns;
 import dev.starling.ops.report.ComparisonPage;
@@ -15,6 +14,7 @@ import dev.starling.ops.runs.SitesTable;
 import dev.starling.ops.runs.StoredRun;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.rundir.RunDirectory;
+import dev.starling.rundir.RunLock;
 import dev.starling.summary.RunSummary;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

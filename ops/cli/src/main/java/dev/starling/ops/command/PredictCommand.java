@@ -152,7 +152,11 @@ public final class PredictCommand extends BaseCommand implements Callable<Intege
     if (out != null) {
       // The table that the model was trained on would look like its predictions.
       boolean isAmbiguous = saved.description().data().target().name().equals("prediction");
-      OutputFile.write(out, isAmbiguous ? List.of() : input.columns(), interruption, rows -> write(predictions, input, format, rows));
+      OutputFile.write(
+          out,
+          isAmbiguous ? List.of() : input.columns(),
+          interruption,
+          rows -> write(predictions, input, format, rows));
     } else {
       try {
         write(

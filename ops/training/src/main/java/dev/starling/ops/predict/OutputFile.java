@@ -1,9 +1,7 @@
 package dev.starling.ops.predict;
 
-import dev.starling.data.text.OutputCodec;
-import java.util.regex.Matcher;
-import java.util.List;
 import dev.starling.data.parquet.ParquetFile;
+import dev.starling.data.text.OutputCodec;
 import dev.starling.data.text.TextFile;
 import dev.starling.ops.process.Interruption;
 import dev.starling.platform.Platform;
@@ -15,7 +13,9 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.IoUtil;
 
@@ -25,10 +25,10 @@ import org.agrona.IoUtil;
  */
 public final class OutputFile {
   /** The columns that follow those of the input. */
-  private static final Pattern ADDED_COLUMNS =
-      Pattern.compile(",prediction_*(,probability .*)?$");
+  private static final Pattern ADDED_COLUMNS = Pattern.compile(",prediction_*(,probability .*)?$");
 
-  private static final Pattern JSON_VALUE = Pattern.compile("(?<=\"):(\"(?:[^\"\\\\]++|\\\\.)*+\"|[^,}]*)");
+  private static final Pattern JSON_VALUE =
+      Pattern.compile("(?<=\"):(\"(?:[^\"\\\\]++|\\\\.)*+\"|[^,}]*)");
 
   private OutputFile() {}
 
@@ -40,22 +40,25 @@ public final class OutputFile {
   /**
    * Writes the file. One that exists keeps its permissions.
    *
-   * @param columns those of the input. A table that ends in {@code prediction} without probabilities
-   *     may be anyone's, and is replaced only if it has just these before it.
+   * @param columns those of the input. A table that ends in {@code prediction} without
+   *     probabilities may be anyone's, and is replaced only if it has just these before it.
    * @throws IllegalArgumentException if it holds anything but predictions, or is being written
    * @throws IOException with the file's name, if it cannot be written
    */
-  public static void write(Path file, List<String> columns, Interruption interruption, Content content)
+  public static void write(
+      Path file, List<String> columns, Interruption interruption, Content content)
       throws IOException {
     if (Files.isRegularFile(file) && Files.size(file) > 0 && !holdsPredictions(file, columns)) {
-        throw new IllegalArgumentException(
-            "--out %s exists, and does not hold predictions for these columns: remove it or name another file".formatted(file));
+      throw new IllegalArgumentException(
+          "--out %s exists, and does not hold predictions for these columns: remove it or name another file"
+              .formatted(file));
     }
     write(file, interruption, content);
   }
 
   /** Claims and writes a file, whatever it holds. */
-  public static void write(Path file, Interruption interruption, Content content) throws IOException {
+  public static void write(Path file, Interruption interruption, Content content)
+      throws IOException {
     try {
       if (Files.exists(file) && !Files.isRegularFile(file)) {
         try (OutputStream out = Files.newOutputStream(file)) {
@@ -101,7 +104,9 @@ public final class OutputFile {
     try {
       String header = plain(headerOf(file));
       Matcher added = ADDED_COLUMNS.matcher(header);
-      return added.find() && (added.group(1) != null || header.substring(0, added.start()).equals(plain(String.join(",", columns))));
+      return added.find()
+          && (added.group(1) != null
+              || header.substring(0, added.start()).equals(plain(String.join(",", columns))));
     } catch (IOException | RuntimeException unreadable) {
       return false;
     }
@@ -111,7 +116,8 @@ public final class OutputFile {
     if (ParquetFile.isParquet(file)) {
       return String.join(",", ParquetFile.of(file).names());
     }
-    try (BufferedReader text = TextFile.of(file.toString(), () -> OutputCodec.open(file), "UTF-8").open()) {
+    try (BufferedReader text =
+        TextFile.of(file.toString(), () -> OutputCodec.open(file), "UTF-8").open()) {
       return JSON_VALUE.matcher(Objects.toString(text.readLine())).replaceAll("");
     }
   }

@@ -64,7 +64,9 @@ final class TrainedRows {
   /** Returns the sketch of a model that was trained on the rows of both. */
   TrainedRows plus(TrainedRows other) {
     return new TrainedRows(
-        smallest(IntStream.concat(Arrays.stream(hashes), Arrays.stream(other.hashes)).toArray(), Math.min(capacity(), other.capacity())),
+        smallest(
+            IntStream.concat(Arrays.stream(hashes), Arrays.stream(other.hashes)).toArray(),
+            Math.min(capacity(), other.capacity())),
         Math.max(chance, other.chance));
   }
 

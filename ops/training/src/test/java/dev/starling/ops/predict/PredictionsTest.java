@@ -260,7 +260,16 @@ class PredictionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"height,weight\n1,2\n", "a,prediction,b\n", "match,prediction\n1,2\n", "height,note,prediction\n1,a,2\n", "PAR1\0", "\n", "prediction"})
+  @ValueSource(
+      strings = {
+        "height,weight\n1,2\n",
+        "a,prediction,b\n",
+        "match,prediction\n1,2\n",
+        "height,note,prediction\n1,a,2\n",
+        "PAR1\0",
+        "\n",
+        "prediction"
+      })
   void shouldReplaceNoOtherFile(String precious) throws IOException {
     Path file = Files.writeString(folder.resolve("table.csv"), precious);
     assertThatThrownBy(() -> written(WEIGHT, "height\n1\n", "table.csv"))
@@ -316,7 +325,8 @@ class PredictionsTest {
     PredictionFormat format =
         PredictionFormat.of(Optional.empty(), Optional.of(file), DecimalMark.POINT);
     PredictionInput input = input(model, text);
-    OutputFile.write(file, input.columns(), Interruption.none(), out -> on(3, model).write(input, format, out));
+    OutputFile.write(
+        file, input.columns(), Interruption.none(), out -> on(3, model).write(input, format, out));
     return file;
   }
 

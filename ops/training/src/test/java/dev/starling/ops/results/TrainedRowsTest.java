@@ -1,10 +1,10 @@
 package dev.starling.ops.results;
 
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.data.DataSet;
+import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -25,9 +25,18 @@ class TrainedRowsTest {
   @Test
   void shouldEstimateTheOverlapWithMoreRowsThanItHolds() {
     byte[] stored = TrainedRows.of(rows(0, 100_000), rows(-100, 0)).toBytes();
-    assertThat(TrainedRows.parse(stored).orElseThrow().unseenOf(rows(97_000, 107_000)).orElseThrow().size()).isCloseTo(7_000, within(5));
+    assertThat(
+            TrainedRows.parse(stored)
+                .orElseThrow()
+                .unseenOf(rows(97_000, 107_000))
+                .orElseThrow()
+                .size())
+        .isCloseTo(7_000, within(5));
     // The smallest 32,768 hashes, which is all that release 0.7 stored.
-    TrainedRows trained = TrainedRows.parse(Arrays.copyOf(stored, 8 + 4 * 32_768)).orElseThrow().plus(TrainedRows.of(rows(-50, -20), rows(-9, 0)));
+    TrainedRows trained =
+        TrainedRows.parse(Arrays.copyOf(stored, 8 + 4 * 32_768))
+            .orElseThrow()
+            .plus(TrainedRows.of(rows(-50, -20), rows(-9, 0)));
     assertThat(trained.shareOf(rows(97_000, 107_000))).isCloseTo(0.3, within(0.03));
     assertThat(trained.shareOf(rows(100_000, 110_000))).isZero();
     for (float number : trained.unseenOf(rows(97_000, 107_000)).orElseThrow().storedRows()) {

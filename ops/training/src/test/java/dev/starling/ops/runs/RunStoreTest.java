@@ -1,7 +1,5 @@
 package dev.starling.ops.runs;
 
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.condition.EnabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -12,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunStoreTest {
@@ -94,7 +94,8 @@ class RunStoreTest {
   @EnabledOnOs(value = OS.LINUX, disabledReason = "platform: reads /proc/locks")
   void shouldKeepItsLockWhenTheSameProcessAsksForItAgain() throws IOException {
     RunDirectory run = RunDirectory.at(folder.resolve("seed"));
-    RunDirectory alias = RunDirectory.at(Files.createSymbolicLink(folder.resolve("alias"), run.root()));
+    RunDirectory alias =
+        RunDirectory.at(Files.createSymbolicLink(folder.resolve("alias"), run.root()));
     try (RunLock held = RunLock.claim(run)) {
       assertThat(RunLock.isHeld(alias)).isTrue();
       assertThatIllegalArgumentException().isThrownBy(() -> RunLock.claim(alias));

@@ -1,7 +1,5 @@
 package dev.starling.data.table.format;
 
-import java.util.function.LongPredicate;
-import java.util.NoSuchElementException;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.Parallel;
@@ -16,12 +14,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -212,20 +212,25 @@ public abstract class TableInput {
       }
 
       @Override
-      protected long submit(TableFormat format, Selection wanted, Consumer<Supplier<ColumnBlock>> tasks) {
-        LongPredicate isInHead = line -> {
-          if (line > lines) {
-            isPast = true;
-          }
-          return line <= lines;
-        };
+      protected long submit(
+          TableFormat format, Selection wanted, Consumer<Supplier<ColumnBlock>> tasks) {
+        LongPredicate isInHead =
+            line -> {
+              if (line > lines) {
+                isPast = true;
+              }
+              return line <= lines;
+            };
         try {
-          return all.submit(format, new Selection(0, all.slices(), isInHead, wanted.columns(), wanted.numbers()), task -> {
-            tasks.accept(task);
-            if (isPast) {
-              throw new NoSuchElementException();
-            }
-          });
+          return all.submit(
+              format,
+              new Selection(0, all.slices(), isInHead, wanted.columns(), wanted.numbers()),
+              task -> {
+                tasks.accept(task);
+                if (isPast) {
+                  throw new NoSuchElementException();
+                }
+              });
         } catch (NoSuchElementException end) {
           return lines;
         }
