@@ -193,9 +193,8 @@ def table_rows(bench: Bench, shape: str) -> Iterator[Row]:
         yield row(f"predict 20,000 single rows, Java, {shape}", "LightGBM", lambda: (
             bench.java("predict", bench.models(shape)[0], 20_000),
             process(peers.predict_rows, bench.models(shape)[1], 20_000)))
-    if shape != "wide":
-        yield row(f"train tabular, Java, {shape}", "LightGBM", lambda: (bench.java("train", bench.table(shape)), fit()))
     if shape == "small":
+        yield row("train tabular, Java, small", "LightGBM", lambda: (bench.java("train", bench.table(shape)), fit()))
         yield row("train tabular, Python, small", "LightGBM", lambda: (
             bench.call("train", table := pd.read_parquet(bench.table(shape)), model="tabular", no_baselines=True),
             lambda: peers.fit(table)))

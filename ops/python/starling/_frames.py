@@ -28,18 +28,18 @@ def is_frame(value: object) -> bool:
 
 def store(frame: DataFrame, folder: Path, untimed: Container[str] = (), argument: str = "data") -> Path:
     """Writes a file that is named by its content, so that an experiment on the same DataFrame resumes."""
-    frame = prepared(frame, untimed, argument)
+    frame = _prepared(frame, untimed, argument)
     folder.mkdir(parents=True, exist_ok=True)
     with temporary_folder(folder) as temporary:
         written = temporary / "data.parquet"
-        write(frame, written)
+        _write(frame, written)
         written.chmod(PRIVATE)
         with written.open("rb") as file:
             stored = folder.absolute() / f"data-{digest(iter(lambda: file.read(1 << 20), b''))}.parquet"
         return stored if stored.exists() else written.replace(stored)
 
 
-def prepared(frame: DataFrame, untimed: Container[str], argument: str) -> DataFrame:
+def _prepared(frame: DataFrame, untimed: Container[str], argument: str) -> DataFrame:
     """Returns the frame with texts as labels, and with timestamps for all kinds of time.
 
     Args:
@@ -74,19 +74,26 @@ def as_timestamps(column: Series) -> Series:
     return column
 
 
-def write(frame: DataFrame, file: Path) -> None:
-    """Writes a `prepared` frame."""
+def store_briefly(frame: DataFrame, folder: Path, untimed: Container[str]) -> Path:
+    """Writes a file that is read once, so that compression, or a dictionary of floats, would only cost time."""
+    frame, file = _prepared(frame, untimed, "data"), folder / "data.parquet"
+    repetitive = [str(name) for name, dtype in zip(frame.columns.tolist(), frame.dtypes) if dtype.kind != "f"]
+    _write(frame, file, compression=None, use_dictionary=repetitive)
+    return file
+
+
+def _write(frame: DataFrame, file: Path, **options: Any) -> None:
     # An index is never a feature, but options such as holdout_by can use a named one.
     has_index = any(name is not None for name in frame.index.names)
     try:
-        frame.to_parquet(file, engine="pyarrow", index=has_index)
+        frame.to_parquet(file, engine="pyarrow", index=has_index, **options)
     except _refusals():
         pandas = sys.modules["pandas"]
         columns = [writable(column).array for _, column in frame.items()]
         levels = [writable(frame.index.get_level_values(i).to_series()).array for i in range(frame.index.nlevels)]
         index = pandas.MultiIndex.from_arrays(levels, names=frame.index.names)
         plain = pandas.DataFrame(dict(enumerate(columns)), index=index).set_axis(frame.columns, axis="columns")
-        plain.to_parquet(file, engine="pyarrow", index=has_index)
+        plain.to_parquet(file, engine="pyarrow", index=has_index, **options)
 
 
 def writable(column: Series) -> Series:

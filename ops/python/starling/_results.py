@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, ContextManager, Mapping
 
 from . import _datasets, _server
 from ._errors import StarlingError
-from ._frames import is_frame, prepared, read_csv, require, write
+from ._frames import is_frame, read_csv, require, store_briefly
 from ._keywords import arguments, path_argument
 from ._labels import restore_labels
 from ._objects import Objects, frame_for_saved, reads_dataset
@@ -65,7 +65,7 @@ class Model:
                           else frame_for_saved(samples, saved))
             words = arguments(self._stored(options, server.folder, saved), server.folder)
             if is_frame(source):
-                write(prepared(source, untimed(saved), "data"), source := server.folder / "data.parquet")
+                source = store_briefly(source, server.folder, untimed(saved))
             output = server.run("predict", [*words, "--format=parquet", "--only-predictions", "--", str(self.path),
                                             os.fspath(source)])
         added = parquet.ParquetFile(pyarrow.BufferReader(output)).read(use_threads=False).to_pandas(use_threads=False)
@@ -86,6 +86,8 @@ class Model:
         saved = description(self.path)
         with self._reserved("evaluate") as server:
             stored = self._stored({**options, "data": data, "format": "json"}, server.folder, saved)
+            if is_frame(stored.get("data")):
+                stored["data"] = store_briefly(stored["data"], server.folder, untimed(saved))
             words = arguments({**stored, "task": None}, server.folder, untimed(saved))
             return json.loads(server.run("evaluate", [*words, "--", str(self.path)]))
 
