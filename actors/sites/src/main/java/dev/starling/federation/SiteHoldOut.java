@@ -7,8 +7,6 @@ import static dev.starling.data.sample.StratifiedHoldOut.VALIDATION;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.frozen.FormerSiteSplit;
-import dev.starling.data.frozen.ReadingRule;
-import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.sample.HoldOut;
 import dev.starling.data.sample.RowCopies;
 import dev.starling.data.sample.Screening;
@@ -33,11 +31,10 @@ import java.util.Optional;
  *     but the site states this one, so that others learn nothing of groups, copies or outliers
  * @param minCount outliers stay among them if fewer persons would be behind a loss
  * @param seed secret, and the same after a restart
- * @param reading that of the release which has begun the run
+ * @param reading the reading version of the release which has begun the run
  * @param asRead the tables before categories were hidden or numbers binned
  */
-public record SiteHoldOut(
-    int rows, int minCount, long seed, ReadingVersion reading, SiteData asRead) {
+public record SiteHoldOut(int rows, int minCount, long seed, int reading, SiteData asRead) {
 
   SiteHoldOut withRows(int newRows) {
     return new SiteHoldOut(newRows, minCount, seed, reading, asRead);
@@ -54,10 +51,14 @@ public record SiteHoldOut(
       return new byte[all.size()];
     }
     byte[] parts =
-        reading.has(ReadingRule.RELATED_ROWS)
-            ? draw(schema, findings.aboutRows())
-            : FormerSiteSplit.parts(
-                asRead.train(), ModelTraits.of(run.model()).embedsColumns(), rows, seed);
+        FormerSiteSplit.appliesTo(reading)
+            ? FormerSiteSplit.parts(
+                all.size(),
+                RowCopies.groups(asRead.train())
+                    .filter(any -> ModelTraits.of(run.model()).embedsColumns()),
+                rows,
+                seed)
+            : draw(schema, findings.aboutRows());
     int[] heldOut = HoldOut.rowsOf(VALIDATION, parts);
     List<String> lines = new ArrayList<>();
     byte[] screened = parts.clone();

@@ -1,7 +1,6 @@
 package dev.starling.site;
 
 import dev.starling.data.DataSet;
-import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SiteData;
 import dev.starling.federation.RareCategories;
@@ -48,7 +47,7 @@ record AdmittedRun(
     boolean releasesLosses) {
   /** Checks a request against the policy, and reads the tables. Blocks. */
   static AdmittedRun of(
-      Site site, String submitter, SiteRequest request, long splitSeed, ReadingVersion reading) {
+      Site site, String submitter, SiteRequest request, long splitSeed, int reading) {
     SitePolicy policy = site.policy();
     SiteRules rules = new SiteRules(site, submitter, request);
     RunDescription run = rules.outlinedTraining();

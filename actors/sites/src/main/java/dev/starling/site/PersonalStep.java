@@ -1,7 +1,6 @@
 package dev.starling.site;
 
 import dev.starling.data.DataSchema;
-import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SiteData;
 import dev.starling.federation.Benefit;
@@ -104,7 +103,7 @@ final class PersonalStep {
             isDataSame ? Math.max(0, data.train().size() - saved.report().trainRows()) : 0,
             site.policy().minCount(),
             saved.splitSeed(),
-            new ReadingVersion(saved.reading()),
+            saved.reading(),
             data),
         site.seeds(),
         Optional.empty());

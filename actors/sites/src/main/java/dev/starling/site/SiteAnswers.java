@@ -205,7 +205,8 @@ final class SiteAnswers {
     rules.outlinedTraining();
     admit(TRAIN, "proposed", submitter, request);
     AdmittedRun run =
-        AdmittedRun.of(site, submitter, request, site.seeds().getAsLong(), ReadingVersion.LATEST);
+        AdmittedRun.of(
+            site, submitter, request, site.seeds().getAsLong(), ReadingVersion.LATEST.number());
     run.accept(site);
     proposed.set(run);
     boolean isPrivate = run.privacy().isPrivate();
@@ -227,7 +228,8 @@ final class SiteAnswers {
     new SiteRules(site, submitter, request).outlinedTraining();
     requireApproval(TRAIN, submitter, request);
     AdmittedRun run =
-        AdmittedRun.of(site, submitter, request, site.seeds().getAsLong(), ReadingVersion.LATEST);
+        AdmittedRun.of(
+            site, submitter, request, site.seeds().getAsLong(), ReadingVersion.LATEST.number());
     run.accept(site);
     return run;
   }

@@ -1,6 +1,5 @@
 package dev.starling.site;
 
-import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteRequest;
@@ -53,7 +52,7 @@ final class SiteRun implements AutoCloseable {
   private final SiteRequest request;
   private final String ticketSha256;
   private final long splitSeed;
-  private final ReadingVersion reading;
+  private final int reading;
   private final RunFiles files;
   private final RunDescription run;
   private final ModelDescription model;
@@ -113,7 +112,7 @@ final class SiteRun implements AutoCloseable {
     request = header.request();
     ticketSha256 = AuditLog.sha256(header.ticket());
     splitSeed = saved.splitSeed() == 0 ? site.seeds().getAsLong() : saved.splitSeed();
-    reading = new ReadingVersion(saved.reading());
+    reading = saved.reading();
     this.saved = saved.withSplitSeed(splitSeed);
     if (saved.votes().isEmpty() && !saved.vote().sites().isEmpty()) {
       // The files of Starling 0.4 hold a vote without its signature.

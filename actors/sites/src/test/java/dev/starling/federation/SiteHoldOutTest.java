@@ -55,7 +55,7 @@ class SiteHoldOutTest {
     return new SiteData(train, test, List.of(), List.of(), groups);
   }
 
-  private int[] heldOut(DataSet rows, int minCount, String model, ReadingVersion reading) {
+  private int[] heldOut(DataSet rows, int minCount, String model, int reading) {
     List<SiteRequest.Participant> sites =
         List.of(
             new SiteRequest.Participant("a", "", ROWS), new SiteRequest.Participant("b", "", 0));
@@ -70,7 +70,7 @@ class SiteHoldOutTest {
   }
 
   private DataSet validation(DataSet rows, int minCount) {
-    return rows.subset(heldOut(rows, minCount, "linear", ReadingVersion.LATEST));
+    return rows.subset(heldOut(rows, minCount, "linear", ReadingVersion.LATEST.number()));
   }
 
   @Test
@@ -86,7 +86,7 @@ class SiteHoldOutTest {
   @ParameterizedTest
   @CsvSource({"linear, 1965066705", "tabular, -952025093"})
   void shouldKeepTheSplitOfAStoredRun(String model, int hash) {
-    int[] rows = heldOut(table(row -> row % 555, Float.NaN), 1, model, new ReadingVersion(0));
+    int[] rows = heldOut(table(row -> row % 555, Float.NaN), 1, model, 0);
 
     assertThat(Arrays.hashCode(rows)).isEqualTo(hash);
   }

@@ -44,7 +44,11 @@ class SiteTrainingTest {
         ModelDescription.of("test", "linear", schema),
         rows,
         new SiteHoldOut(
-            0, 1, 0, ReadingVersion.LATEST, SiteHoldOutTest.ofSingleRows(rows, Optional.of(rows))),
+            0,
+            1,
+            0,
+            ReadingVersion.LATEST.number(),
+            SiteHoldOutTest.ofSingleRows(rows, Optional.of(rows))),
         () -> seed,
         Optional.empty());
   }

@@ -1,11 +1,10 @@
 package dev.starling.data.frozen;
 
-import dev.starling.data.DataSet;
-import dev.starling.data.sample.RowCopies;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -14,13 +13,20 @@ public final class FormerSiteSplit {
   private FormerSiteSplit() {}
 
   /**
+   * Returns whether a run that is stored with this {@link ReadingVersion#number} has this split.
+   */
+  public static boolean appliesTo(int reading) {
+    return reading < ReadingRule.RELATED_ROWS.since;
+  }
+
+  /**
    * Returns 1 for each of {@code count} validation rows, and 0 for the others.
    *
-   * @param keepsCopies whether the copies of a row are drawn where the first of them is
+   * @param copies the group of each row, if the copies of a row are drawn where the first is
    */
-  public static byte[] parts(DataSet table, boolean keepsCopies, int count, long seed) {
-    int[] order = IntStream.range(0, table.size()).toArray();
-    int[] groups = RowCopies.groups(table).filter(any -> keepsCopies).orElseGet(order::clone);
+  public static byte[] parts(int size, Optional<int[]> copies, int count, long seed) {
+    int[] order = IntStream.range(0, size).toArray();
+    int[] groups = copies.orElseGet(order::clone);
     Map<Integer, List<Integer>> rows =
         Arrays.stream(order).boxed().collect(Collectors.groupingBy(row -> groups[row]));
     RandomStream.named(seed, "split", 0).shuffle(order);
