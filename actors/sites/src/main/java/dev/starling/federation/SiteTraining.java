@@ -8,6 +8,7 @@ import dev.starling.baseline.LocalOnlyBaseline;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.sample.HoldOut;
+import dev.starling.data.sample.RowCopies;
 import dev.starling.data.sample.Screening;
 import dev.starling.data.sample.SplitWarnings;
 import dev.starling.learning.settings.OptimizerSettings;
@@ -25,6 +26,7 @@ import dev.starling.saved.SavedModel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -337,12 +339,13 @@ public final class SiteTraining {
         : named;
   }
 
-  /** Leaves out the persons who also have training rows. */
+  /** Leaves out the persons who also have training rows, and copies of training rows. */
   private Verdict verdictOnTestRows(float[] theta, float[] alone) {
     Set<Integer> trained = IntStream.of(personsIn(TRAIN)).boxed().collect(Collectors.toSet());
     int[] persons = personsIn(TEST);
+    BitSet seen = RowCopies.ofTrainingRows(test.orElseThrow(), holdOut.asRead().train());
     int[] unseen =
-        IntStream.range(0, persons.length).filter(row -> !trained.contains(persons[row])).toArray();
+        IntStream.range(0, persons.length).filter(row -> !seen.get(row) && !trained.contains(persons[row])).toArray();
     if (unseen.length == 0) {
       return Verdict.NONE;
     }
@@ -350,7 +353,7 @@ public final class SiteTraining {
     return Verdict.of(model, theta, alone, test.orElseThrow().subset(unseen), ofUnseen, true);
   }
 
-  /** Returns the person, or the group of the split, of each row in a set. */
+  /** Returns the person, or else the group of the split, of each row in a set. */
   private int[] personsIn(byte set) {
     int[] groups = holdOut.asRead().groups().groups();
     return set == TEST

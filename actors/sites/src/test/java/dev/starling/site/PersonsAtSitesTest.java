@@ -129,6 +129,21 @@ class PersonsAtSitesTest {
   }
 
   @Test
+  void shouldLeaveCopiesOfTrainingRowsOutOfTheVerdictOfATableWithoutPersons() throws IOException {
+    add("d", "");
+    Path train = tables.resolve("d/train.csv");
+    Path test = tables.resolve("d/test.csv");
+    String trained = Files.readString(train).replace("patient,", "remark,");
+    Files.writeString(train, trained);
+    Files.writeString(test, trained + Files.readString(test).replaceFirst(".*\n", ""));
+    submit("");
+    federation.finish(120);
+
+    assertThat(federation.site("d").report().path("verdict").path("rows").asInt())
+        .isEqualTo(60 * VISITS);
+  }
+
+  @Test
   void shouldHoldOutNoRowsAndReleaseNoFindingUnderDpSgd() throws IOException {
     submitter.declaresSchema = true;
     submitter.askForPrivacy();
@@ -154,6 +169,9 @@ class PersonsAtSitesTest {
 
     assertThat(submitter.request.columns()).containsExactly("age", "dose");
     assertThat(reportedWarnings()).contains("column 'ward' are held out together");
+    assertThat(federation.site("a").report().path("verdict").path("rows").asInt())
+        .as("new patients in the same wards")
+        .isEqualTo(60 * VISITS);
     SiteRequest next = submitter.request.withRunId("next");
     submitter.settings.put("data.holdout-by", "time:job");
     assertThat(refusal(next.withSettings(submitter.settings))).contains("rule columns");

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * The rows of a site that belong together. Nothing of this may leave the site.
  *
  * @param persons of each training row, for {@code min-count}; {@code --holdout-by} has no effect
- * @param groups of each training row and then of each test row: by the key if it has groups, and
- *     otherwise by person
+ * @param groups of each training row and then of each test row: by person, or in a table without
+ *     persons by the key's groups
  * @param key the column by which training rows are held out; empty for a random split
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -38,7 +38,7 @@ public record RowGroups(int[] persons, int[] groups, Optional<RelatedRows.Key> k
     Optional<RelatedRows.Key> key =
         columns.holdoutBy().isEmpty() ? detected(train, test) : stated(train, columns.heldBy());
     String grouping =
-        key.filter(each -> each.times() == null).map(each -> each.column().name()).orElse(persons);
+        key.filter(each -> each.times() == null && persons.isEmpty()).map(each -> each.column().name()).orElse(persons);
     long[] codes =
         Stream.concat(Stream.of(train), test.stream())
             .flatMapToLong(rows -> Arrays.stream(rows.codes(grouping)))
@@ -63,14 +63,9 @@ public record RowGroups(int[] persons, int[] groups, Optional<RelatedRows.Key> k
       throw DataException.shared(
           file, "the table lacks the column of --holdout-by; its name must match, or be mapped");
     }
-    return column
-        .times(
-            file, train.samples.cells(column.name()), SourceSpec.of(SourceKind.TABLE, Path.of("")))
-        .map(times -> new RelatedRows.Key(column, null, times))
-        .or(
-            () ->
-                Optional.of(
-                    new RelatedRows.Key(
-                        column, RowCopies.numbered(train.codes(column.name())), null)));
+    SourceSpec plain = SourceSpec.of(SourceKind.TABLE, Path.of(""));
+    double[] times = column.times(file, train.samples.cells(column.name()), plain).orElse(null);
+    int[] groups = times == null ? RowCopies.numbered(train.codes(column.name())) : null;
+    return Optional.of(new RelatedRows.Key(column, groups, times));
   }
 }
