@@ -36,7 +36,7 @@ public final class SplitWarnings {
   /** Matches the name of a column of persons. */
   public static final Pattern PERSON =
       Pattern.compile(
-          "(?i)(person|patient|subject|user|customer|participant)[ _.-]?(id|no|nr|nbr|number)?");
+          "(?i)(person|patient|subject(?!.?name)|user|customer|participant)[ _.-]?(id|no|nr|nbr|number|name)?|mrn|ssn");
 
   /** Matches the name of an identifier. */
   public static final Pattern IDENTIFIER =

@@ -32,7 +32,7 @@ public record SiteStatistics(
     return withheld.stream()
         .map(
             name ->
-                "column '%s' may identify persons, and is left out; if it is an ordinary category, list it by name under columns in site.conf"
+                "column '%s' may identify persons, and is left out; if it is an ordinary category, list it by name under columns in site.conf, and map a name like patient to another"
                     .formatted(name))
         .toList();
   }

@@ -104,7 +104,7 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
       if (withheld.contains(target)) {
         throw DataException.shared(
             trainFile.toString(),
-            "the target may identify persons; if it does not, list it by name under targets in site.conf");
+            "the target may identify persons; if it does not, list it by name under targets in site.conf, and map a name like patient to another");
       }
       values.removeIf(each -> withheld.contains(each.column().name()));
       int last = values.size() - 1;

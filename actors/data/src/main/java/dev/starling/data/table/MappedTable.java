@@ -164,7 +164,8 @@ public final class MappedTable implements AutoCloseable {
    * @param isCategory selects the columns of things that are ordinary categories
    */
   public String personColumn(Predicate<String> isCategory) {
-    Predicate<String> isPerson = SplitWarnings.PERSON.asMatchPredicate();
+    // A subject can also be that of a school or a letter.
+    Predicate<String> isPerson = SplitWarnings.PERSON.asMatchPredicate().and(name -> !name.equalsIgnoreCase("subject"));
     return Stream.of(isPerson, SplitWarnings.IDENTIFIER.asMatchPredicate().and(isCategory.negate()))
         .flatMap(isNamed -> names().stream().filter(isNamed))
         .filter(

@@ -56,6 +56,10 @@ class SiteIdentifiersTest {
     "device_id, 1, 100, true, false",
     "patient, p, 8, true, false",
     "patient, p, 20, true, true",
+    "patient_name, p, 20, true, true",
+    "MRN, 1, 100, true, true",
+    "subject, s, 20, true, false",
+    "subject_name, s, 20, false, false",
     "patient_id, 1, 100, true, true"
   })
   void shouldWithholdAnIdentifierUnlessItIsAListedCategory(
