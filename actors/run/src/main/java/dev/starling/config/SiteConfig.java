@@ -83,7 +83,6 @@ public final class SiteConfig {
         isTabular(new DataPreview(settings).savedModel(text(Keys.FROM)).orElse(text(Keys.MODEL)));
     refuseValue(Keys.SCHEDULE, "multistep");
     if (!isTabular) {
-
       refuseValue(Keys.SCHEDULE, ValidationRules.PLATEAU);
       refuseValue(Keys.SCHEDULE, "warmup-cosine");
     }

@@ -37,7 +37,6 @@ public final class BinnedTable {
   public BinnedTable(DataSchema schema, int minPersons, Function<DataSchema, SiteData> reader) {
     EmbeddingFit.requireUnscaledCategories(schema);
     this.schema = schema;
-
     DataSchema plain =
         schema.scaled(Collections.nCopies(schema.features(), Scale.NONE), schema.target().scale());
     SiteData data = reader.apply(plain);

@@ -123,7 +123,6 @@ final class SiteAnswers {
       rows = (int) counted.rows();
       statistics = counted.toJson();
     }
-
     boolean withholdsLosses =
         request.hasEmbeddings()
             && !(site.policy().releases(Release.LOSSES, privacy.isPrivate())
@@ -158,7 +157,6 @@ final class SiteAnswers {
     return new Answer.Holdings(
         rows,
         statistics,
-
         // An owner approves a list of sites, so no other may join later.
         site.policy().requiresApproval()
             ? request.siteNames().stream().filter(site.policy()::allowsPeer).toList()
@@ -204,10 +202,7 @@ final class SiteAnswers {
   private Answer consent(String submitter, SiteRequest request, SiteRules rules) {
     rules.outlinedTraining();
     admit(TRAIN, "proposed", submitter, request);
-    AdmittedRun run =
-        AdmittedRun.of(
-            site, submitter, request, site.seeds().getAsLong(), ReadingVersion.LATEST.number());
-    run.accept(site);
+    AdmittedRun run = accept(submitter, request);
     proposed.set(run);
     boolean isPrivate = run.privacy().isPrivate();
     List<String> warnings = new ArrayList<>(run.warnings());
@@ -227,9 +222,12 @@ final class SiteAnswers {
     }
     new SiteRules(site, submitter, request).outlinedTraining();
     requireApproval(TRAIN, submitter, request);
-    AdmittedRun run =
-        AdmittedRun.of(
-            site, submitter, request, site.seeds().getAsLong(), ReadingVersion.LATEST.number());
+    return accept(submitter, request);
+  }
+
+  private AdmittedRun accept(String submitter, SiteRequest request) {
+    int reading = ReadingVersion.LATEST.number();
+    AdmittedRun run = AdmittedRun.of(site, submitter, request, site.seeds().getAsLong(), reading);
     run.accept(site);
     return run;
   }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -186,14 +187,17 @@ class UpgradedSiteTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void shouldReleaseOnlyValidationLossesToKeepTheBestModel(boolean releasesScores) {
-    submitter.settings.put("run.patience", "1000");
-    submitter.startModel = new float[] {1, 0, 0};
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  void shouldReleaseOnlyValidationLossesToKeepTheBestModel(boolean hasStartModel, boolean releasesScores) {
+    if (hasStartModel) {
+      submitter.startModel = new float[] {1, 0, 0};
+    } else {
+      submitter.settings.put("run.patience", "1000");
+    }
 
     run("release.scores = " + releasesScores);
 
-    assertThat(newPaths()).allMatch(path -> path.matches(".*\\.(marks|curve)\\b.*"));
+    assertThat(newPaths()).allMatch(path -> path.matches(".*\\.(marks|curve|isComputedHere)\\b.*"));
     assertThat(hasSentLosses()).isEqualTo(releasesScores);
     assertThat(auditedReleases().contains("losses")).isEqualTo(releasesScores);
   }

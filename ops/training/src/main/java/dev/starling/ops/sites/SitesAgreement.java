@@ -96,7 +96,6 @@ final class SitesAgreement {
     warnings.clear();
     schema = declared.orElseGet(this::merge);
     Map<String, String> defaults = new TreeMap<>(linearModel(schema));
-
     defaults.putAll(fixedSchedule());
     if (!fixedSchedule().isEmpty()) {
       warnings.add(
