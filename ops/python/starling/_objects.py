@@ -140,9 +140,14 @@ def task_of_saved(saved: Mapping[str, Any]) -> str | None:
     return ("classification" if saved["target"].get("classes") else "regression") if saved else None
 
 
+def input_name(saved: Mapping[str, Any], name: str) -> str:
+    """Returns the name of a model's column in the tables that it reads, which a site's mapping may change."""
+    return str(saved.get("mapping", {}).get(name, {}).get("from", name))
+
+
 def frame_for_saved(samples: _datasets.Samples, saved: Mapping[str, Any]) -> Any:
-    names = [each["name"] for each in saved.get("features", ())]
-    return _datasets.as_frame(samples, names, saved.get("target", {}).get("name") or "y")
+    names = [input_name(saved, each["name"]) for each in saved.get("features", ())]
+    return _datasets.as_frame(samples, names, input_name(saved, saved.get("target", {}).get("name") or "y"))
 
 
 def _key(path: str) -> str | None:

@@ -14,7 +14,7 @@ from ._errors import StarlingError
 from ._frames import is_frame, read_csv, require, store_briefly
 from ._keywords import arguments, path_argument
 from ._labels import restore_labels
-from ._objects import Objects, frame_for_saved, reads_dataset
+from ._objects import Objects, frame_for_saved, input_name, reads_dataset
 
 if TYPE_CHECKING:
     from pandas import DataFrame
@@ -127,7 +127,7 @@ _parsed = lru_cache(maxsize=4)(json.loads)
 
 def untimed(saved: Mapping[str, Any]) -> set[str]:
     """Returns the columns that a saved model does not read as times."""
-    return {each.get("name") for each in saved.get("features", ()) if "time" not in each}
+    return {input_name(saved, each.get("name")) for each in saved.get("features", ()) if "time" not in each}
 
 
 def _run_directory(model: Path) -> Path:

@@ -17,6 +17,7 @@ from support import TIMEOUT_SECONDS, until
 import starling
 from starling._frames import store
 from starling._objects import Objects
+from starling._results import untimed
 
 torch = pytest.importorskip("torch")
 pandas = pytest.importorskip("pandas")
@@ -345,3 +346,8 @@ def test_arrays_train_a_built_in_model_as_a_table():
     run = starling.simulate((x, x[:, 1, 0] > 0), model="logistic", learners=1, updates=200, **QUICK)
 
     assert list(run.model.predict(numpy.array([[[0, 0], [2, 0]], [[0, 0], [-2, 0]]])).prediction) == [True, False]
+
+
+def test_a_personal_model_takes_columns_by_the_names_of_its_site() -> None:
+    saved = {"features": [{"name": "age"}, {"name": "dose"}], "mapping": {"age": {"from": "Alter"}}}
+    assert untimed(saved) == {"Alter", "dose"}

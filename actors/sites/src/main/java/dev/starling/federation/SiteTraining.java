@@ -345,7 +345,9 @@ public final class SiteTraining {
     int[] persons = personsIn(TEST);
     BitSet seen = RowCopies.ofTrainingRows(test.orElseThrow(), holdOut.asRead().train());
     int[] unseen =
-        IntStream.range(0, persons.length).filter(row -> !seen.get(row) && !trained.contains(persons[row])).toArray();
+        IntStream.range(0, persons.length)
+            .filter(row -> !seen.get(row) && !trained.contains(persons[row]))
+            .toArray();
     if (unseen.length == 0) {
       return Verdict.NONE;
     }

@@ -188,7 +188,8 @@ class UpgradedSiteTest {
 
   @ParameterizedTest
   @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-  void shouldReleaseOnlyValidationLossesToKeepTheBestModel(boolean hasStartModel, boolean releasesScores) {
+  void shouldReleaseOnlyValidationLossesToKeepTheBestModel(
+      boolean hasStartModel, boolean releasesScores) {
     if (hasStartModel) {
       submitter.startModel = new float[] {1, 0, 0};
     } else {

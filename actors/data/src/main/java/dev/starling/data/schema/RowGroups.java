@@ -38,7 +38,9 @@ public record RowGroups(int[] persons, int[] groups, Optional<RelatedRows.Key> k
     Optional<RelatedRows.Key> key =
         columns.holdoutBy().isEmpty() ? detected(train, test) : stated(train, columns.heldBy());
     String grouping =
-        key.filter(each -> each.times() == null && persons.isEmpty()).map(each -> each.column().name()).orElse(persons);
+        key.filter(each -> each.times() == null && persons.isEmpty())
+            .map(each -> each.column().name())
+            .orElse(persons);
     long[] codes =
         Stream.concat(Stream.of(train), test.stream())
             .flatMapToLong(rows -> Arrays.stream(rows.codes(grouping)))

@@ -165,7 +165,8 @@ public final class MappedTable implements AutoCloseable {
    */
   public String personColumn(Predicate<String> isCategory) {
     // A subject can also be that of a school or a letter.
-    Predicate<String> isPerson = SplitWarnings.PERSON.asMatchPredicate().and(name -> !name.equalsIgnoreCase("subject"));
+    Predicate<String> isPerson =
+        SplitWarnings.PERSON.asMatchPredicate().and(name -> !name.equalsIgnoreCase("subject"));
     return Stream.of(isPerson, SplitWarnings.IDENTIFIER.asMatchPredicate().and(isCategory.negate()))
         .flatMap(isNamed -> names().stream().filter(isNamed))
         .filter(
