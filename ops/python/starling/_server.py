@@ -21,8 +21,9 @@ from ._errors import StarlingError
 from ._launcher import find_installation
 
 # The shell outlives the JVM to remove the folder, also if Python is killed. The requests are not on standard input,
-# which a command may read as its data.
-SERVE_AND_REMOVE = """folder=$1; shift; trap 'rm -rf -- "$folder"' EXIT; trap exit TERM PIPE; "$@" 3<&0 </dev/null"""
+# which a command may read as its data, and the results not on standard output, where the JVM or a model may print.
+SERVE_AND_REMOVE = """folder=$1; shift; trap 'rm -rf -- "$folder"' EXIT; trap exit TERM PIPE
+"$@" 3<&0 4>&1 </dev/null >&2"""
 END_OF_COMMAND = "\0"
 
 
@@ -41,7 +42,7 @@ class Server:
         # Unbuffered pipes have no locks, which a fork could copy while they are held.
         self._process = subprocess.Popen(
             ["/bin/sh", "-c", SERVE_AND_REMOVE, "starling", str(self.folder), launcher, "serve-script", "/dev/fd/3",
-             str(os.getpid())],
+             "/dev/fd/4", str(os.getpid())],
             stdin=subprocess.PIPE, stdout=self._output, stderr=subprocess.PIPE, bufsize=0, env=environment(),
             start_new_session=True)
 
@@ -49,9 +50,9 @@ class Server:
         return self._process.poll() is None and self.folder.exists()
 
     def run(self, command: str, arguments: Sequence[str]) -> bytes:
-        """Shows the command's messages, and returns its standard output."""
+        """Shows the command's messages, and returns its result."""
         lines: collections.deque[str] = collections.deque(maxlen=KEPT_LINES)
-        self._output.seek(0)  # The JVM shares this position.
+        self._output.seek(0)
         self._output.truncate()
         try:
             self._send(json.dumps([command, *arguments]).encode() + b"\n")

@@ -218,13 +218,15 @@ def save_line(directory, slope):
     numpy.save(Path(directory, "model.npy"), numpy.array([slope, 0], "f4"))
 
 
-def test_one_jvm_serves_threads_forks_errors_and_replaced_models_and_ends_when_python_is_killed():
+def test_one_jvm_serves_threads_forks_errors_and_replaced_models_and_ends_when_python_is_killed(monkeypatch):
     rows = pandas.DataFrame({"x": numpy.arange(50.0), "y": numpy.arange(50) / 3})
     rows.to_csv("rows.csv", index=False)
     starling.simulate("rows.csv?scale=none", task="regression", model="linear", learners=1, updates=1, out="line",
                       **QUICK)
     save_line("mine", 2)
     model = starling.Model("mine")
+    # What the JVM prints to standard output must not get into the results.
+    monkeypatch.setenv("STARLING_JAVA_OPTS", os.environ.get("STARLING_JAVA_OPTS", "") + " -Xlog:gc:stdout")
 
     def predicted(x):
         return model.predict(pandas.DataFrame({"x": [x]})).prediction[0]

@@ -75,11 +75,11 @@ public final class Starling implements Runnable {
     FullHeap heap = FullHeap.watched();
     try {
       Signals.bringTo(interruption);
-      Console console =
-          Console.of(out, err, CommandLine.Help.Ansi.AUTO::enabled, StandardOutput.takesErrors());
-      if (args.length == 3 && args[0].equals(CommandServer.NAME)) {
-        CommandServer.serve(args, console, interruption);
+      if (args.length == 4 && args[0].equals(CommandServer.NAME)) {
+        CommandServer.serve(args, err, interruption);
       } else {
+        Console console =
+          Console.of(out, err, CommandLine.Help.Ansi.AUTO::enabled, StandardOutput.takesErrors());
         code = run(args, console, interruption);
       }
     } catch (Throwable fault) {
