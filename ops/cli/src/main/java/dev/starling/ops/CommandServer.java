@@ -24,7 +24,9 @@ import picocli.CommandLine;
  * and a user's model may print to standard output.
  */
 final class CommandServer {
-  /** The first argument. The requests' pipe, the results' file and the script's process id follow. */
+  /**
+   * The first argument. The requests' pipe, the results' file and the script's process id follow.
+   */
   static final String NAME = "serve-script";
 
   private CommandServer() {}
@@ -32,7 +34,11 @@ final class CommandServer {
   /** Serves until the pipe closes or the script ends, which halts the JVM even within a command. */
   static void serve(String[] args, PrintStream messages, Interruption interruption)
       throws IOException, InterruptedException {
-    Console console = new Console(new PrintStream(new FileOutputStream(args[2], true), true, StandardCharsets.UTF_8), messages, 0);
+    Console console =
+        new Console(
+            new PrintStream(new FileOutputStream(args[2], true), true, StandardCharsets.UTF_8),
+            messages,
+            0);
     BlockingQueue<String> requests = new LinkedBlockingQueue<>();
     ParentWatch.start(new FileInputStream(args[1]), requests::add, interruption);
     ParentWatch.start(Long.parseLong(args[3]), interruption);

@@ -79,7 +79,7 @@ public final class Starling implements Runnable {
         CommandServer.serve(args, err, interruption);
       } else {
         Console console =
-          Console.of(out, err, CommandLine.Help.Ansi.AUTO::enabled, StandardOutput.takesErrors());
+            Console.of(out, err, CommandLine.Help.Ansi.AUTO::enabled, StandardOutput.takesErrors());
         code = run(args, console, interruption);
       }
     } catch (Throwable fault) {

@@ -8,7 +8,6 @@ import dev.starling.ops.bench.nodes.LanTransferBenchmark;
 import dev.starling.ops.bench.nodes.TransferBenchmark;
 import dev.starling.ops.bench.nodes.UdpTransferBenchmark;
 import dev.starling.ops.bench.simulation.GrowthBenchmark;
-import dev.starling.ops.bench.simulation.VersionEngineBenchmark;
 import dev.starling.ops.bench.training.LeNetBenchmark;
 import dev.starling.ops.bench.training.SgdBenchmark;
 import java.util.List;
@@ -24,7 +23,6 @@ final class BenchCatalogue {
           new GossipBenchmark(),
           new SgdBenchmark(),
           new LeNetBenchmark(),
-          new VersionEngineBenchmark(),
           new GrowthBenchmark(),
           new LanBenchmark(),
           new ScalingBenchmark());

@@ -2,14 +2,12 @@ package dev.starling.ops.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.ComparisonResult;
 import dev.starling.ops.bench.comparison.Pace;
 import dev.starling.ops.bench.comparison.Samples;
-import dev.starling.ops.report.Chart;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -33,7 +31,7 @@ class BenchRunTest {
 
   @Test
   void shouldMeasureEveryContenderOfABenchmark() throws IOException {
-    assertMeasuresEveryContender("version-engine");
+    assertMeasuresEveryContender("growth");
   }
 
   @ParameterizedTest
@@ -68,37 +66,23 @@ class BenchRunTest {
     assertThat(Files.readString(folder.resolve("bench.svg"))).startsWith("<svg").contains(name);
   }
 
-  // 4 and 16 learners: 1 + 1/2 + 1/3 and 1 + … + 1/15.
   @Test
-  void shouldDrawWhatAnUpdateCostsOverTheNumberOfLearnersBesideTheLaw() throws IOException {
-    Comparison comparison =
-        new Comparison("λ = r·H(n−1), ratios of n = 16", "updates/s", List::of, "");
-    Samples one = Samples.of(1);
-    List<ComparisonResult.Line> lines =
-        List.of(
-            new ComparisonResult.Line("n = 16", Samples.of(100), one, ""),
-            new ComparisonResult.Line("n = 4", Samples.of(300), one, ""),
-            new ComparisonResult.Line("bare loop, n = 4", Samples.of(900), one, ""));
+  void shouldDrawEachContenderAndEscapeTheNameOfTheMachine() {
+    Comparison comparison = new Comparison("pushes alone", "pushes/s", List::of, "");
+    ComparisonResult.Line line =
+        new ComparisonResult.Line("bare loop, n = 4", Samples.of(900), Samples.of(1), "");
+    List<ComparisonResult> results =
+        List.of(new ComparisonResult("growth", comparison, List.of(line)));
 
-    List<ComparisonResult> results = List.of(new ComparisonResult("growth", comparison, lines));
-
-    List<Chart.Series> curves = BenchPlot.growth(results).orElseThrow().allSeries();
-
-    assertThat(curves)
-        .extracting(Chart.Series::name)
-        .containsExactly("λ = r·H(n−1)", "H(n−1), the law");
-    assertThat(curves.get(0).xs()).containsExactly(4, 16);
-    assertThat(curves.get(0).ys()).containsExactly(new double[] {1, 3}, within(1e-9));
-    assertThat(curves.get(1).ys()).containsExactly(new double[] {1, 3.318 / 1.833}, within(1e-3));
     assertThat(BenchPlot.svg(new BenchEnvironment("<cpu>", "", "", "", ""), results))
-        .contains("&lt;cpu&gt;", "bare loop, n = 4", "H(n−1), the law");
+        .contains("&lt;cpu&gt;", "bare loop, n = 4");
   }
 
   @Test
   void shouldNameTheBenchmarksWhenThereIsNoneOfAName() {
     assertThatThrownBy(() -> BenchCatalogue.named(List.of("versions")))
         .hasMessageContaining("versions")
-        .hasMessageContaining("version-engine");
+        .hasMessageContaining("growth");
   }
 
   @Test

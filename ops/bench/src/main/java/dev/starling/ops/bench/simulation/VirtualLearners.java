@@ -20,12 +20,18 @@ import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
 import java.util.stream.IntStream;
 
-/** Starling's learners in virtual time, each with its own samples. */
+/**
+ * Starling's learners in virtual time, each with a softmax model and its own samples. The figure is
+ * their pushes per second over their gossip rate.
+ */
 final class VirtualLearners extends Contender {
+  static final int BATCH = 16;
+
   private static final int PUSHES_PER_CALL = 20_000;
   private static final long SEED = 1;
 
-  private final Crowd crowd;
+  private final int learners;
+  private final double pushRate;
   private final DataSet data;
   private final Model model;
   private final ParameterVector gradient;
@@ -35,28 +41,22 @@ final class VirtualLearners extends Contender {
   private long calls;
 
   /**
-   * The simulated workload.
-   *
-   * @param model the model specification
-   * @param batch mini-batch size
    * @param updateRate r: single-step updates per second and learner
    * @param pushRate λ: pushes per second and learner
    */
-  record Crowd(int learners, String model, int batch, double updateRate, double pushRate) {}
-
-  VirtualLearners(Crowd crowd, DataSet data) {
-    super(STARLING);
-    this.crowd = crowd;
+  VirtualLearners(String name, int learners, double updateRate, double pushRate, DataSet data) {
+    super(name);
+    this.learners = learners;
+    this.pushRate = pushRate;
     this.data = data;
-    int learners = crowd.learners();
-    model = own(Models.parse(crowd.model()).create(data.features(), data.classes(), crowd.batch()));
+    model = own(Models.parse("softmax").create(data.features(), data.classes(), BATCH));
     gradient = own(ParameterVector.allocate(model.parameters()));
-    batch = own(Batch.allocate(crowd.batch(), data.features()));
-    nsPerCall = (long) (PUSHES_PER_CALL * Stopwatch.NS_PER_SECOND / (learners * crowd.pushRate()));
+    batch = own(Batch.allocate(BATCH, data.features()));
+    nsPerCall = (long) (PUSHES_PER_CALL * Stopwatch.NS_PER_SECOND / (learners * pushRate));
     LearnerSettings settings =
         LearnerSettings.defaults()
-            .withPace(UpdatePace.poisson(crowd.updateRate()))
-            .withCapacity(new CapacitySettings.Fixed(crowd.pushRate()));
+            .withPace(UpdatePace.poisson(updateRate))
+            .withCapacity(new CapacitySettings.Fixed(pushRate));
     Topology topology = Topologies.parse("complete", learners, SEED);
     SharedParts shared = new SharedParts();
     cluster =
@@ -73,22 +73,18 @@ final class VirtualLearners extends Contender {
 
   private PartitionTask task(int learner) {
     int[] rows =
-        IntStream.iterate(learner, row -> row < data.size(), row -> row + crowd.learners())
-            .toArray();
-    return new PartitionTask(data, rows, model, gradient, batch, crowd.batch());
+        IntStream.iterate(learner, row -> row < data.size(), row -> row + learners).toArray();
+    return new PartitionTask(data, rows, model, gradient, batch, BATCH);
   }
 
   @Override
   public double measure(double seconds) {
+    // Summing the counters of all learners is too slow for each call.
     long before = cluster.counters().get(LearnerCounter.PUSHES_MIXED);
     calls = 0;
     double callsPerSecond = Stopwatch.rate(seconds, this::advance);
-    return callsPerSecond * (cluster.counters().get(LearnerCounter.PUSHES_MIXED) - before) / calls;
-  }
-
-  /** Advances virtual time by {@code seconds} without measuring. */
-  void runFor(double seconds) {
-    cluster.runUntil(cluster.nowNs() + (long) (seconds * Stopwatch.NS_PER_SECOND));
+    long pushes = cluster.counters().get(LearnerCounter.PUSHES_MIXED) - before;
+    return callsPerSecond * pushes / calls / pushRate;
   }
 
   private double advance() {

@@ -1,4 +1,2 @@
-/**
- * Benchmarks in virtual time: the staleness-only simulator, and growth with the number of learners.
- */
+/** The benchmark of growth with the number of learners, in virtual time. */
 package dev.starling.ops.bench.simulation;
