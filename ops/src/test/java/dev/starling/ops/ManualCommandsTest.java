@@ -94,31 +94,29 @@ class ManualCommandsTest {
     List<List<String>> commands = ManualPage.read(Path.of("../README.md")).commands();
     assertThat(commands).isNotEmpty();
     for (List<String> typed : commands) {
-      if (Set.of("node", "status").contains(typed.get(0)) || typed.contains("--sites")) {
+      if (!MAKING_RUNS.contains(typed.get(0))) {
         // These need processes of their own; shouldBeUnderstood parses them.
         continue;
       }
-      List<String> words = new ArrayList<>(withDataFromHere(typed));
-      int cluster = words.indexOf("--cluster");
-      if (cluster > 0) {
-        words.subList(cluster, cluster + 2).clear();
-        words.remove("--send-data");
+      List<String> words = new ArrayList<>(typed);
+      words.set(0, "train");
+      for (String host : List.of("--cluster", "--jvms")) {
+        int option = words.indexOf(host);
+        if (option > 0) {
+          words.subList(option, option + 2).clear();
+        }
       }
-      words.replaceAll(word -> word.matches("runs/.*|.*\\.csv") ? "" + folder.resolve(word) : word);
-      if (MAKING_RUNS.contains(words.get(0))) {
-        words.remove("--no-baselines");
-        words.addAll(List.of("--updates", "20", "--no-baselines"));
-      } else if (words.get(0).equals("experiment")) {
-        words.addAll(List.of("--set", "sweep.run.seconds=100"));
-      }
+      words.replaceAll(word -> word.startsWith("runs/") ? "" + folder.resolve(word) : word);
+      words.addAll(List.of("--updates", "20", "--no-baselines"));
       if (!words.contains("--out")) {
-        words.addAll(List.of("--out", folder.resolve(words.get(0)).toString()));
+        words.addAll(List.of("--out", folder.resolve("train").toString()));
       }
       Capture run = Capture.of(words.toArray(new String[0]));
       assertThat(run.exit()).as("%s: %s", words, run.err()).isEqualTo(ExitCode.OK);
     }
-    assertThat(folder.resolve("runs/flights/model.onnx")).isNotEmptyFile();
-    assertThat(folder.resolve("predictions.csv")).content().hasLineCount(41);
+    assertThat(folder.resolve("runs/local/model.onnx")).isNotEmptyFile();
+    assertThat(folder.resolve("runs/local/report.html")).isNotEmptyFile();
+    assertThat(folder.resolve("runs/lan/model.onnx")).isNotEmptyFile();
   }
 
   private List<String> withDataFromHere(List<String> typed) throws IOException {

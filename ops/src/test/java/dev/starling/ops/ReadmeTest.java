@@ -64,8 +64,7 @@ class ReadmeTest {
   @Test
   void shouldKeepTheReadmeAndTheTutorialsShort() {
     assertThat(bytes(Stream.of(ManualPage.read(README)))).isLessThanOrEqualTo(README_BYTES_MAX);
-    Stream<ManualPage> tutorials =
-        Stream.of("tutorial-table", "tutorial-pytorch", "tutorial-sites").map(ManualPage::named);
+    Stream<ManualPage> tutorials = manual().filter(page -> page.toString().startsWith("tutorial-"));
     assertThat(bytes(Stream.concat(Stream.of(ManualPage.read(README)), tutorials)))
         .isLessThanOrEqualTo(NEWCOMER_BYTES_MAX);
   }

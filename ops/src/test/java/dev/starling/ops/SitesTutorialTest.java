@@ -31,7 +31,8 @@ class SitesTutorialTest {
   @Test
   void shouldEndWithVerdictsReportsAndAPersonalModelAsTheTutorialSays() throws Exception {
     List<String> commands = TUTORIAL.blocks("");
-    assertThat(commands).hasSize(3);
+    // SitesOnMachinesTest types the last two.
+    assertThat(commands).hasSize(5);
 
     String output =
         new ManualShell(folder)

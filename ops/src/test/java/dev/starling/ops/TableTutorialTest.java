@@ -9,20 +9,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types the one-machine commands of docs/tutorial-table.md into a shell. */
+/** Types the commands of docs/tutorial-table.md into a shell. */
 @Tag("system")
 @Tag("concurrent")
 class TableTutorialTest {
-  private static final String LAN_HEADING = "\n## Train on a LAN\n";
+
 
   @TempDir private Path folder;
 
   @Test
   void shouldTrainPredictAndCompareAsTheTutorialSays() throws Exception {
-    ManualPage whole = ManualPage.named("tutorial-table");
-    assertThat(whole.text()).contains(LAN_HEADING);
-    ManualPage page =
-        new ManualPage(whole.file(), whole.text().substring(0, whole.text().indexOf(LAN_HEADING)));
+    ManualPage page = ManualPage.named("tutorial-table");
 
     String output = new ManualShell(folder).run(String.join("", page.blocks("")));
 

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types the README's commands for sites into a shell, with a network namespace per machine. */
+/** Types the tutorial's commands for sites into a shell, with a network namespace per machine. */
 @Tag("system")
 @Tag("concurrent")
-class ReadmeSitesTest {
+class SitesOnMachinesTest {
   private static final List<String> SITES = List.of("north", "south", "east");
   private static final long SEED = 1;
   private static final int ROWS = 300;
@@ -26,23 +26,20 @@ class ReadmeSitesTest {
 
   @Test
   void shouldGiveEachSiteAVerdictAndAPersonalModel() throws Exception {
-    ManualPage page =
-        ManualPage.read(Path.of("../README.md")).section("Three sites on three machines");
-    String policy =
-        page.spans().stream().filter(span -> span.startsWith("models")).findFirst().orElseThrow();
+    ManualPage page = ManualPage.named("tutorial-sites");
     Random random = new Random(SEED);
     for (String site : SITES) {
       Path directory = Files.createDirectory(folder.resolve(site));
-      Files.writeString(directory.resolve("site.conf"), policy);
+
       writeTable(directory.resolve("train.csv"), random);
       writeTable(directory.resolve("test.csv"), random);
     }
-    List<String> commands = page.blocks("");
+    List<String> commands = page.section("Three sites on three machines").blocks("");
     String script =
         String.join(
             "\n",
             "source '" + Path.of("src/test/bash/sites").toAbsolutePath() + "'",
-            page.blocks("sh").get(0),
+            String.join("", page.blocks("sh")),
             "machines north south east alice",
             commands
                 .get(0)
@@ -66,7 +63,7 @@ class ReadmeSitesTest {
   }
 
   private static void writeTable(Path file, Random random) throws IOException {
-    StringBuilder text = new StringBuilder("Humidity,Wind,RainTomorrow\n");
+    StringBuilder text = new StringBuilder("Humidity,Wind,late\n");
     for (int row = 0; row < ROWS; row++) {
       int humidity = random.nextInt(100);
       text.append(humidity)
