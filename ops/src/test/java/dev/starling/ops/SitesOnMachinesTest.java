@@ -30,7 +30,6 @@ class SitesOnMachinesTest {
     Random random = new Random(SEED);
     for (String site : SITES) {
       Path directory = Files.createDirectory(folder.resolve(site));
-
       writeTable(directory.resolve("train.csv"), random);
       writeTable(directory.resolve("test.csv"), random);
     }

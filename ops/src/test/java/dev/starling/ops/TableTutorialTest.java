@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("concurrent")
 class TableTutorialTest {
 
-
   @TempDir private Path folder;
 
   @Test

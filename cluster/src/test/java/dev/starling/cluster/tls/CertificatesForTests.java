@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 
-/** Makes an authority and certificates with openssl, by the README's commands. */
+/** Makes an authority and certificates with openssl. */
 record CertificatesForTests(Path folder) {
   private static final long TIMEOUT_SECONDS = 60;
 
