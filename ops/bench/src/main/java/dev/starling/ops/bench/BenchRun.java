@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -24,11 +25,7 @@ public final class BenchRun {
 
   /** Returns the available benchmarks, one per line. */
   public static String list() {
-    StringBuilder text = new StringBuilder();
-    for (Benchmark benchmark : BenchCatalogue.all()) {
-      text.append(String.format("%-16s %s%n", benchmark.name(), benchmark.title()));
-    }
-    return text.toString();
+    return BenchCatalogue.all().stream().map(each -> "%-16s %s%n".formatted(each.name(), each.title())).collect(Collectors.joining());
   }
 
   /**
@@ -93,11 +90,8 @@ public final class BenchRun {
         if (!comparison.name().contains(cases)) {
           continue;
         }
-        ComparisonResult result =
-            pace.small()
-                ? Interleaving.run(benchmark.name(), comparison, pace)
-                : ComparisonJvm.measure(benchmark.name(), comparison, i, pace);
-
+        List<ComparisonResult.Line> lines = pace.small() ? Interleaving.measure(comparison, pace) : ComparisonJvm.measure(benchmark.name(), i, pace);
+        ComparisonResult result = new ComparisonResult(benchmark.name(), comparison, lines);
         results.add(result);
         csv.append(BenchTable.csv(result, pace.rounds()));
         show(BenchTable.text(result), table, out);

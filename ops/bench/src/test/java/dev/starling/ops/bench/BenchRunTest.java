@@ -48,7 +48,7 @@ class BenchRunTest {
         BenchRun.run(
             BenchCatalogue.named(List.of(name)),
             "",
-            benchmark -> Pace.SMOKE,
+            benchmark -> new Pace(1, 0, 0.01, true),
             folder,
             new PrintStream(shown, true, StandardCharsets.UTF_8));
 

@@ -18,13 +18,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Upper bound for model transfer: one of two JVMs whose single thread only claims, copies and
- * commits frames, or polls, checks for finite values and mixes them. In the raw Aeron roles the
- * sender offers frames and the receiver does not read their contents. Uses one of Starling's own
+ * commits frames, and polls, checks for finite values and mixes them. Uses one of Starling's own
  * media drivers.
  *
  * <pre>
- * go ROLE SECONDS   warms up for a tenth of SECONDS, then measures; replies with the model bytes
- *                   received per second. Roles: send, receive, both, publish, poll, both-raw
+ * go SECONDS   warms up for a tenth of SECONDS, then measures; replies with the model bytes
+ *              received per second
  * </pre>
  */
 public final class BareChild {
@@ -75,10 +74,9 @@ public final class BareChild {
   }
 
   private String execute(List<String> words) {
-    String role = words.get(1);
-    double seconds = Double.parseDouble(words.get(2));
-    work(role, seconds * WARMUP);
-    double rate = work(role, seconds);
+    double seconds = Double.parseDouble(words.get(1));
+    work(seconds * WARMUP);
+    double rate = work(seconds);
     if (refused > 0) {
       throw new IllegalStateException(refused + " frames were not finite");
     }
@@ -86,29 +84,17 @@ public final class BareChild {
   }
 
   /** Returns the model bytes received per second. */
-  private double work(String role, double seconds) {
-    boolean sends = role.equals("send") || role.equals("both");
-    boolean publishes = role.equals("publish") || role.equals("both-raw");
-    boolean mixes = role.equals("receive") || role.equals("both");
-    boolean polls = role.equals("poll") || role.equals("both-raw");
+  private double work(double seconds) {
     IdleStrategy idle = new BackoffIdleStrategy(10, 0, 1_000, MAX_PARK_NS);
     return Stopwatch.rate(
         seconds,
         () -> {
           receivedBytes = 0;
           int work = 0;
-          for (int i = 0; i < BURST && (sends || publishes); i++) {
-            if (sends ? !send() : !publish()) {
-              break;
-            }
-            work++;
-          }
-          if (mixes) {
-            work += subscription.poll(this::mix, BURST);
-          } else if (polls) {
-            work += subscription.poll(this::count, BURST);
-          }
-          idle.idle(work);
+          while (work < BURST && send()) {
+ work++;
+}
+ idle.idle(work + subscription.poll(this::mix, BURST));
           return receivedBytes;
         });
   }
@@ -119,28 +105,11 @@ public final class BareChild {
       return false;
     }
     claim.buffer().putInt(claim.offset(), sent);
-    claim.buffer().putBytes(claim.offset() + HEADER_BYTES, slice(count), 0, count * Float.BYTES);
-    claim.commit();
-    advance(count);
-    return true;
-  }
-
-  private boolean publish() {
-    int count = Math.min(perFrame, theta.length() - sent);
-    if (publication.offer(slice(count), 0, count * Float.BYTES) < 0) {
-      return false;
-    }
-    advance(count);
-    return true;
-  }
-
-  private DirectBuffer slice(int count) {
     source.wrap(theta.address() + (long) sent * Float.BYTES, count * Float.BYTES);
-    return source;
-  }
-
-  private void advance(int count) {
-    sent = sent + count == theta.length() ? 0 : sent + count;
+    claim.buffer().putBytes(claim.offset() + HEADER_BYTES, source, 0, count * Float.BYTES);
+    claim.commit();
+    sent = (sent + count) % theta.length();
+    return true;
   }
 
   private void mix(DirectBuffer buffer, int offset, int length, Header header) {
@@ -152,9 +121,5 @@ public final class BareChild {
       refused++;
     }
     receivedBytes += (long) count * Float.BYTES;
-  }
-
-  private void count(DirectBuffer buffer, int offset, int length, Header header) {
-    receivedBytes += length;
   }
 }

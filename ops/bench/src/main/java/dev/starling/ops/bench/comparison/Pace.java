@@ -9,9 +9,6 @@ package dev.starling.ops.bench.comparison;
  * @param small whether to use a tiny workload, which only checks that the benchmark runs
  */
 public record Pace(int rounds, int warmups, double seconds, boolean small) {
-  /** Smoke test: runs everything once, briefly. */
-  public static final Pace SMOKE = new Pace(1, 0, 0.01, true);
-
   public Pace {
     if (rounds < 1 || !(seconds > 0)) {
       throw new IllegalArgumentException(

@@ -16,14 +16,12 @@ import java.util.function.IntFunction;
 import org.agrona.CloseHelper;
 
 /**
- * Two JVMs that only transfer models to each other, over media drivers configured like Starling's.
- * Provides one {@link Contender} per pair of roles.
+ * Two JVMs that only transfer models to each other, over media drivers configured like Starling's. Measures the model bytes received per second, summed over both JVMs.
  */
-final class BarePair implements AutoCloseable {
+final class BarePair extends Contender {
   private static final int TERM_BYTES = 16 << 20;
   private static final int FIRST_STREAM = 7;
 
-  private final List<ChildProcess> drivers = new ArrayList<>();
   private final ChildGroup children;
 
   /** Starts two JVMs that share one media driver. */
@@ -47,16 +45,17 @@ final class BarePair implements AutoCloseable {
    * @param channels the Aeron channels on which the first and the second JVM receive
    */
   private BarePair(int parameters, List<String> channels, int mtuBytes, int driverCount) {
+    super(BARE);
     String prefix = "starling-bench-" + ProcessHandle.current().pid() + "-";
     IntFunction<Path> directory =
         i -> EmbeddedDriver.defaultParent().resolve(prefix + i % driverCount);
     try {
       for (int i = 0; i < driverCount; i++) {
-        drivers.add(
+        own(
             ChildJvm.start(
                 List.of(), DriverProcess.class, directory.apply(i), TERM_BYTES, mtuBytes));
       }
-      children =
+      children = own(
           ChildGroup.start(
               2,
               i ->
@@ -68,32 +67,15 @@ final class BarePair implements AutoCloseable {
                       channels.get(1 - i),
                       FIRST_STREAM + 1 - i,
                       channels.get(i),
-                      FIRST_STREAM + i));
+                      FIRST_STREAM + i)));
     } catch (RuntimeException | Error fault) {
-      CloseHelper.quietCloseAll(drivers);
+      CloseHelper.quietClose(this);
       throw fault;
     }
   }
 
-  /**
-   * Returns a contender that measures the model bytes received per second, summed over both JVMs.
-   *
-   * @param first role of the first JVM
-   * @param second role of the second JVM
-   */
-  Contender as(String name, String first, String second) {
-    return new SimpleContender(
-        name,
-        seconds -> children.sum(i -> "go " + (i == 0 ? first : second) + " " + seconds),
-        () -> "",
-        this);
-  }
-
   @Override
-  public void close() {
-    children.close();
-    CloseHelper.closeAll(drivers);
-
-    drivers.clear();
+  public double measure(double seconds) {
+    return children.sum(i -> "go " + seconds);
   }
 }

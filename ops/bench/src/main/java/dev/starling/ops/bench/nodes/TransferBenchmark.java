@@ -21,27 +21,14 @@ public final class TransferBenchmark extends Benchmark {
 
   @Override
   public List<Comparison> comparisons(Pace pace) {
-    List<Comparison> comparisons = new ArrayList<>();
-    for (TransferCase each : TransferCase.all(pace)) {
-      comparisons.add(
-          new Comparison(
-              each.name(),
-              "bytes of model/s",
-              () -> contenders(each, pace),
-              "the media driver's flow control; then copy, check, scale and add"));
-    }
-    return comparisons;
+    String limit = "the media driver's flow control; then copy, check, scale and add";
+    return TransferCase.all(pace).stream().map(each -> new Comparison(each.name(), "bytes of model/s", () -> contenders(each, pace), limit)).toList();
   }
 
   private static List<Contender> contenders(TransferCase which, Pace pace) {
     List<Contender> all = new ArrayList<>();
     all.add(which.on(NodeGroup.overIpc(which.images(), 2), false));
-    BarePair bare = BarePair.overIpc(which.parameters());
-    all.add(bare.as(Contender.BARE, "both", "both"));
-    all.add(bare.as("bare loop, one way", "send", "receive"));
-    all.add(bare.as("raw Aeron, one way", "publish", "poll"));
-    all.add(new BareMixing("memcpy, one thread", which.parameters(), false));
-    all.add(new BareMixing("sscal + saxpy, one thread", which.parameters(), true));
+    all.add(BarePair.overIpc(which.parameters()));
     if (!pace.small()) {
       PeerPair.overArtery(which.parameters()).ifPresent(all::add);
       all.add(PeerPair.overTcp(which.parameters()));

@@ -56,15 +56,7 @@ public final class UdpTransferBenchmark extends Benchmark {
   }
 
   private static List<Contender> contenders(TransferCase which, int mtu) {
-    List<Contender> all = new ArrayList<>();
     NodeGroup nodes = NodeGroup.overLoopback(which.images(), mtu, TransportChoice.UDP);
-    all.add(which.on(nodes, false));
-    all.add(which.on(nodes, true));
-    BarePair bare = BarePair.overUdp(which.parameters(), mtu);
-    all.add(bare.as("raw Aeron", "both-raw", "both-raw"));
-    all.add(bare.as("raw Aeron, one way", "publish", "poll"));
-    all.add(bare.as(Contender.BARE, "both", "both"));
-    all.add(PeerPair.overTcp(which.parameters()));
-    return all;
+    return List.of(which.on(nodes, false), which.on(nodes, true), BarePair.overUdp(which.parameters(), mtu), PeerPair.overTcp(which.parameters()));
   }
 }

@@ -25,7 +25,7 @@ public final class LeNetBenchmark extends Benchmark {
             "batch " + BATCH,
             "samples/s",
             () -> contenders(pace),
-            "matrix multiplications in OpenBLAS, and unfolding the images for them"));
+            "the convolutions, and unfolding the images for them"));
   }
 
   private static List<Contender> contenders(Pace pace) {
