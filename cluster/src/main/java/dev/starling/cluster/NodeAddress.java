@@ -2,16 +2,10 @@ package dev.starling.cluster;
 
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorSystem;
-import akka.cluster.typed.Cluster;
 
 /** Resolves actor references to the control-plane addresses of their nodes. */
 public final class NodeAddress {
   private final Address self;
-
-  public NodeAddress(ActorSystem<?> system) {
-    this(Cluster.get(system).selfMember().address());
-  }
 
   public NodeAddress(Address self) {
     this.self = self;

@@ -346,11 +346,6 @@ public final class VirtualCluster implements AutoCloseable {
     return inputs;
   }
 
-  /** Returns the sum of those samples, in updates. */
-  public double stalenessSampleSum() {
-    return stalenessSampleSum;
-  }
-
   /** Returns the hash of all events so far and of the learners' current versions. */
   public long traceHash() {
     TraceHash hash = new TraceHash();

@@ -95,7 +95,7 @@ class LentPushTest {
         cluster.traceHash(),
         cluster.counters(),
         cluster.network(),
-        cluster.stalenessSampleSum(),
+        cluster.snapshot().stalenessSampleSum(),
         cluster.live().stream().mapToObj(cluster::learner).map(LentPushTest::model).toList());
   }
 

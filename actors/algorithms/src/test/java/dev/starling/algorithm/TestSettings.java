@@ -74,6 +74,17 @@ public final class TestSettings {
     return AlgorithmRegistry.get(settings.name()).configure(given);
   }
 
+  /** Returns a copy with another aggregation rule. */
+  public static AlgorithmSettings mixedBy(AlgorithmSettings settings, String mixing) {
+    return new AlgorithmSettings(
+        settings.name(),
+        settings.timing(),
+        settings.values(),
+        mixing,
+        settings.compression(),
+        settings.attack());
+  }
+
   public static AlgorithmSettings overlapping(
       AlgorithmSettings settings, int updates, double localWeight) {
     return withRole(

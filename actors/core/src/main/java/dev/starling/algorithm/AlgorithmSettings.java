@@ -94,11 +94,6 @@ public record AlgorithmSettings(
     return new AlgorithmSettings(newName, timing, values, mixing, compression, attack);
   }
 
-  /** Returns a copy with another aggregation rule. */
-  public AlgorithmSettings mixedBy(String newMixing) {
-    return new AlgorithmSettings(name, timing, values, newMixing, compression, attack);
-  }
-
   /** Returns a copy with another compression. */
   public AlgorithmSettings compressedBy(String newCompression) {
     return new AlgorithmSettings(name, timing, values, mixing, newCompression, attack);

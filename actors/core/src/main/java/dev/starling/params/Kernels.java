@@ -155,7 +155,7 @@ public final class Kernels {
       multiplyByColumn(a, b, c);
       return;
     }
-    gemm(openblas.CblasNoTrans, openblas.CblasNoTrans, a.columns(), a, b, 0, c);
+    gemm(openblas.CblasNoTrans, openblas.CblasNoTrans, a.columns(), a, b, c);
   }
 
   /** C ← Aᵀ·B. C must not overlap A or B. */
@@ -165,19 +165,13 @@ public final class Kernels {
       multiplyColumnByTransposed(a, b, c);
       return;
     }
-    gemm(openblas.CblasTrans, openblas.CblasNoTrans, a.rows(), a, b, 0, c);
-  }
-
-  /** C ← C + Aᵀ·B. C must not overlap A or B. */
-  public static void addTransposedLeft(MatrixView a, MatrixView b, MatrixView c) {
-    requireShapes(a.rows() == b.rows() && c.is(a.columns(), b.columns()), "C + Aᵀ·B", a, b, c);
-    gemm(openblas.CblasTrans, openblas.CblasNoTrans, a.rows(), a, b, 1, c);
+    gemm(openblas.CblasTrans, openblas.CblasNoTrans, a.rows(), a, b, c);
   }
 
   /** C ← A·Bᵀ. C must not overlap A or B. */
   public static void multiplyTransposedRight(MatrixView a, MatrixView b, MatrixView c) {
     requireShapes(a.columns() == b.columns() && c.is(a.rows(), b.rows()), "A·Bᵀ", a, b, c);
-    gemm(openblas.CblasNoTrans, openblas.CblasTrans, a.columns(), a, b, 0, c);
+    gemm(openblas.CblasNoTrans, openblas.CblasTrans, a.columns(), a, b, c);
   }
 
   // A model with one output avoids GEMM, whose setup would take longer than the arithmetic.
@@ -217,11 +211,11 @@ public final class Kernels {
   }
 
   private static void gemm(
-      int transA, int transB, int inner, MatrixView a, MatrixView b, float beta, MatrixView c) {
+      int transA, int transB, int inner, MatrixView a, MatrixView b, MatrixView c) {
     OpenBlas.keepOneThread();
     // A view has one cursor, which cannot point to two tiles.
     if (transB == openblas.CblasNoTrans && a != b && TiledProducts.suits(b, c)) {
-      TiledProducts.multiply(transA, a, b, beta, c);
+      TiledProducts.multiply(transA, a, b, c);
       return;
     }
     openblas.cblas_sgemm(
@@ -236,7 +230,7 @@ public final class Kernels {
         a.columns(),
         b.cursor(),
         b.columns(),
-        beta,
+        0,
         c.cursor(),
         c.columns());
   }

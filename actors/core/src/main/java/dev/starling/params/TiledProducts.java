@@ -53,8 +53,8 @@ final class TiledProducts {
         && BitUtil.isAligned(b.cursor().address(), BitUtil.CACHE_LINE_LENGTH);
   }
 
-  /** C ← β·C + A·B, or with Aᵀ if {@code transA} says so. The caller has checked the shapes. */
-  static void multiply(int transA, MatrixView a, MatrixView b, float beta, MatrixView c) {
+  /** C ← A·B, or with Aᵀ if {@code transA} says so. The caller has checked the shapes. */
+  static void multiply(int transA, MatrixView a, MatrixView b, MatrixView c) {
     int done = 0;
     while (done < b.rows()) {
       int depth = nextDepth(b.rows() - done);
@@ -73,7 +73,7 @@ final class TiledProducts {
               a.columns(),
               b.cursorAt(done, column),
               b.columns(),
-              done == 0 ? beta : 1,
+              done == 0 ? 0 : 1,
               c.cursorAt(row, column),
               c.columns());
         }

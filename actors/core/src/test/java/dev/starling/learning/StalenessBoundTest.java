@@ -127,7 +127,10 @@ class StalenessBoundTest {
   @Test
   void shouldWaitAndPushOnlyOnceAfterALargeLeadWithoutAPushAndThenAfterAQuarterOfIt() {
     started(
-        withLeadOfTwo(0).withUpdates(new UpdateSettings(1, 0, false, UpdatePace.NATURAL, 16)), 2);
+        withLeadOfTwo(0)
+            .withUpdates(
+                new UpdateSettings(1, 0, false, UpdatePace.NATURAL, 16, false, 0, 0, false)),
+        2);
     step(15, SECOND, SECOND);
     step(1, SECOND, SECOND + StalenessBound.MIN_WAIT_NS);
     for (int tick = 0; tick < 3; tick++) {
@@ -174,6 +177,7 @@ class StalenessBoundTest {
   private static LearnerSettings withLeadOfTwo(long limit) {
     return SETTINGS
         .withCapacity(CapacitySettings.Law.feedForward(1))
-        .withUpdates(new UpdateSettings(1, limit, false, UpdatePace.NATURAL, 2));
+        .withUpdates(
+            new UpdateSettings(1, limit, false, UpdatePace.NATURAL, 2, false, 0, 0, false));
   }
 }

@@ -68,7 +68,6 @@ final class TiledProductsTest {
         ParameterVector values, int rows, MatrixView b, RandomStream random) {
       boolean isTransposed = random.nextInt(2) == 0;
       int transA = isTransposed ? openblas.CblasTrans : openblas.CblasNoTrans;
-      int beta = isTransposed ? random.nextInt(2) : 0;
       MatrixView a =
           new MatrixView()
               .wrap(
@@ -92,21 +91,19 @@ final class TiledProductsTest {
             a.columns(),
             b.cursor(),
             b.columns(),
-            beta,
+            0,
             expected.cursorAt(0, expected.length()),
             b.columns());
 
         MatrixView c = new MatrixView().wrap(actual, 0, rows, b.columns());
         if (!isTransposed) {
           Kernels.multiply(a, b, c);
-        } else if (beta == 0) {
-          Kernels.multiplyTransposedLeft(a, b, c);
         } else {
-          Kernels.addTransposedLeft(a, b, c);
+          Kernels.multiplyTransposedLeft(a, b, c);
         }
 
         assertThat(Arrays.mismatch(actual.toArray(), expected.toArray()))
-            .as("seed %d: A %s, transposed %s, B %s, beta %s", SEED, a, isTransposed, b, beta)
+            .as("seed %d: A %s, transposed %s, B %s", SEED, a, isTransposed, b)
             .isEqualTo(-1);
       }
     }

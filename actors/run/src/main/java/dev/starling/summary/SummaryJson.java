@@ -54,12 +54,7 @@ public final class SummaryJson {
     return MAPPER.valueToTree(transport);
   }
 
-  /** Returns JSON on one line, without a newline. */
-  public static String write(ModelScore score) {
-    return write(MAPPER.writer(), score);
-  }
-
-  /** Returns the JSON of a score with further sections, by key, on one line. */
+  /** Returns the JSON of a score with further sections, by key, on one line without a newline. */
   public static String write(ModelScore score, Map<String, Record> sections) {
     ObjectNode tree = MAPPER.valueToTree(score);
     sections.forEach((key, section) -> tree.set(key, MAPPER.valueToTree(section)));

@@ -7,6 +7,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class EvaluationSetTest {
@@ -62,7 +63,7 @@ class EvaluationSetTest {
             new ClassScore("cat", 3, 2.0 / 3, 1.0),
             new ClassScore("dog", 1, 1.0, 0.5),
             new ClassScore("<b>eel</b>", 0, null, null));
-    assertThat(SummaryJson.write(score))
+    assertThat(SummaryJson.write(score, Map.of()))
         .startsWith("{\"samples\":4,\"loss\":")
         .contains("\"accuracy\":0.75,\"classes\":{\"largest\":\"cat\",\"largestShare\":0.75,")
         .contains("{\"name\":\"<b>eel</b>\",\"samples\":0}]},\"metrics\":{");

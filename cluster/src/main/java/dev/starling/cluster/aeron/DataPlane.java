@@ -331,17 +331,6 @@ public final class DataPlane implements AutoCloseable {
     return streams.sentPosition();
   }
 
-  /**
-   * Returns the sum of the media driver's subscriber positions: the bytes consumed from all of its
-   * streams, by any node that shares it. Equals {@link #sentPosition()} if nothing is in flight and
-   * the driver is not shared.
-   */
-  public long receivedPosition() {
-    synchronized (outsiders) {
-      return streams.receivedPosition();
-    }
-  }
-
   /** Returns whether each of this node's streams to {@code wanted} has a subscriber. */
   public boolean isConnectedTo(Collection<Route> wanted) {
     List<Integer> nodes = wanted.stream().map(routes::indexOf).toList();

@@ -1,7 +1,6 @@
 package dev.starling.cluster.aeron;
 
 import io.aeron.Aeron;
-import io.aeron.AeronCounters;
 import io.aeron.ErrorCode;
 import io.aeron.ExclusivePublication;
 import io.aeron.exceptions.RegistrationException;
@@ -16,7 +15,6 @@ import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.status.AtomicCounter;
-import org.agrona.concurrent.status.CountersReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -230,19 +228,6 @@ final class Streams implements AutoCloseable {
   /** Returns the sum of all publication positions. */
   long sentPosition() {
     return Arrays.stream(outgoing).filter(Objects::nonNull).mapToLong(PeerStreams::position).sum();
-  }
-
-  /** Returns the sum of the driver's subscriber positions. */
-  long receivedPosition() {
-    long[] total = {0};
-    CountersReader counters = aeron.countersReader();
-    counters.forEach(
-        (counter, type, key, label) -> {
-          if (type == AeronCounters.DRIVER_SUBSCRIBER_POSITION_TYPE_ID) {
-            total[0] += counters.getCounterValue(counter);
-          }
-        });
-    return total[0];
   }
 
   /** Returns whether every stream to each of {@code nodes} has a subscriber. */

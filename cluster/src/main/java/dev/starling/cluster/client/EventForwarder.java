@@ -13,14 +13,10 @@ import java.util.function.Consumer;
 public final class EventForwarder {
   private EventForwarder() {}
 
-  public static Behavior<RunEvent> create(Consumer<RunEvent> listener) {
-    return create(listener, coordinator -> {});
-  }
-
   /**
    * @param coordinators receives the run's coordinator whenever that names itself
    */
-  static Behavior<RunEvent> create(
+  public static Behavior<RunEvent> create(
       Consumer<RunEvent> listener, Consumer<ActorRef<CoordinatorMessage>> coordinators) {
     return WholeMessages.joined(forwarding(listener, coordinators, Optional.empty()));
   }

@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.receptionist.Receptionist;
+import akka.cluster.typed.Cluster;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.CoordinatorMessage;
@@ -31,7 +32,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
                 context.getSelf(),
                 Timers.of(context, action -> new Task(this, action)),
                 MessageParts.of(context.getSystem()),
-                new NodeAddress(context.getSystem()),
+                new NodeAddress(Cluster.get(context.getSystem()).selfMember().address()),
                 membership,
                 clock,
                 context.getLog()));

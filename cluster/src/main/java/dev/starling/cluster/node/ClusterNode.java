@@ -176,7 +176,9 @@ public final class ClusterNode implements AutoCloseable {
   public void submit(RunDescription run, boolean isSealed, Consumer<RunEvent> listener) {
     ActorRef<RunEvent> submitter =
         system.systemActorOf(
-            EventForwarder.create(listener), "submitter-" + UUID.randomUUID(), Props.empty());
+            EventForwarder.create(listener, coordinator -> {}),
+            "submitter-" + UUID.randomUUID(),
+            Props.empty());
     coordinator.tell(new CoordinatorMessage.Submit(run, isSealed, submitter));
   }
 
@@ -238,14 +240,6 @@ public final class ClusterNode implements AutoCloseable {
    */
   public long sentPosition() {
     return transport.plane().sentPosition();
-  }
-
-  /**
-   * Returns the bytes consumed from the driver's streams; see {@link
-   * dev.starling.cluster.aeron.DataPlane#receivedPosition()}.
-   */
-  public long receivedPosition() {
-    return transport.plane().receivedPosition();
   }
 
   /** Returns the media driver's directory. */

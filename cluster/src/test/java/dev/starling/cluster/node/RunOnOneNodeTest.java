@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.starling.cluster.aeron.DriverClock;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.learning.message.Counter;
@@ -13,6 +14,8 @@ import dev.starling.measure.LearnerScore;
 import dev.starling.params.ParameterVector;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.RunEnd;
+import io.aeron.Aeron;
+import io.aeron.AeronCounters;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -56,8 +59,28 @@ class RunOnOneNodeTest {
       assertThat(total(result, LaneCounter.BYTES_SENT))
           .as("bytes counted, beside the positions of the publications and of the driver")
           .isEqualTo(node.sentPosition())
-          .isEqualTo(node.receivedPosition());
+          .isEqualTo(receivedPosition(node));
     }
+  }
+
+  /** Returns the sum of the media driver's subscriber positions. */
+  private static long receivedPosition(ClusterNode node) {
+    long[] total = {0};
+    Aeron.Context context =
+        new Aeron.Context()
+            .epochClock(DriverClock.INSTANCE)
+            .aeronDirectoryName(node.aeronDirectory());
+    try (Aeron aeron = Aeron.connect(context)) {
+      aeron
+          .countersReader()
+          .forEach(
+              (counter, type, key, label) -> {
+                if (type == AeronCounters.DRIVER_SUBSCRIBER_POSITION_TYPE_ID) {
+                  total[0] += aeron.countersReader().getCounterValue(counter);
+                }
+              });
+    }
+    return total[0];
   }
 
   @Test

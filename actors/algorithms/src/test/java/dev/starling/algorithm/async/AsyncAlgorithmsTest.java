@@ -66,14 +66,15 @@ class AsyncAlgorithmsTest {
   void shouldSayHowSeldomLearnersHearOfEachOther() {
     AlgorithmSpec swift = AlgorithmRegistry.get("swift");
     assertThat(swift.mixingPeriod(swift.defaults())).isEqualTo(1);
-    assertThat(swift.mixingPeriod(TestSettings.of("swift", 20, 1, 0, 1).mixedBy("krum")))
+    assertThat(
+            swift.mixingPeriod(TestSettings.mixedBy(TestSettings.of("swift", 20, 1, 0, 1), "krum")))
         .isEqualTo(20);
   }
 
   /** What it has left out is not in θ, and learners are not to know its versions. */
   @Test
   void shouldTellOnlyOfModelsThatARobustRuleUsed() {
-    AlgorithmSettings krum = TestSettings.of("swift", 1, 1, 0, 1).mixedBy("krum");
+    AlgorithmSettings krum = TestSettings.mixedBy(TestSettings.of("swift", 1, 1, 0, 1), "krum");
     Topology complete = Topologies.parse("complete", 5, SEED);
     try (AsyncLab lab = new AsyncLab(krum, complete, new double[5], 0, SEED)) {
       lab.hand(1, 0, 0.1f, 0);

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 class RobustRoundsTest {
   private static final int LEARNERS = 5;
 
-  private final AlgorithmSettings krum = TestSettings.of("dsgd", 1, 1, 0).mixedBy("krum");
+  private final AlgorithmSettings krum =
+      TestSettings.mixedBy(TestSettings.of("dsgd", 1, 1, 0), "krum");
   private final RoundAlgorithm algorithm =
       AlgorithmRegistry.synchronous(TestSettings.roundSetup(krum, new SgdOptimizer(0), 1, 0));
   private final Topology complete = Topologies.parse("complete", LEARNERS, 0);

@@ -45,11 +45,6 @@ public record GossipSettings(
     }
   }
 
-  /** Creates settings for plain push or exchange, which need no algorithm. */
-  public GossipSettings(Protocol protocol, int exchangeSlots, long exchangeTimeoutNs) {
-    this(protocol, exchangeSlots, exchangeTimeoutNs, Optional.empty());
-  }
-
   /** Returns settings for an algorithm that mixes in synchronous rounds. */
   public static GossipSettings rounds(AlgorithmSettings algorithm) {
     return following(Protocol.ROUNDS, algorithm);
@@ -93,7 +88,7 @@ public record GossipSettings(
   }
 
   private static GossipSettings of(Protocol protocol) {
-    return new GossipSettings(protocol, DEFAULT_EXCHANGE_SLOTS, MEASURED);
+    return new GossipSettings(protocol, DEFAULT_EXCHANGE_SLOTS, MEASURED, Optional.empty());
   }
 
   /** The communication protocols. */

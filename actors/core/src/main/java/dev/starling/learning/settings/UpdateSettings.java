@@ -32,14 +32,9 @@ public record UpdateSettings(
     boolean mayStopEarly)
     implements UpdateSettingsBuilder.With {
 
-  /** Creates settings with a limit for each learner. */
-  public UpdateSettings(int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace, int lead) {
-    this(stepsPerUpdate, limit, atomic, pace, lead, false, 0, 0, false);
-  }
-
-  /** Creates settings without a staleness bound. */
+  /** Creates settings with a limit for each learner, and without a staleness bound. */
   public UpdateSettings(int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace) {
-    this(stepsPerUpdate, limit, atomic, pace, 0);
+    this(stepsPerUpdate, limit, atomic, pace, 0, false, 0, 0, false);
   }
 
   public UpdateSettings {

@@ -22,6 +22,7 @@ import dev.starling.topology.Topology;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -88,7 +89,10 @@ class ExchangeChaosTest {
               .withObjective(new Objective(false, 0, 8))
               .withGossip(
                   new GossipSettings(
-                      GossipSettings.Protocol.EXCHANGE, 1 + (int) seed % 2, SECOND / 2))
+                      GossipSettings.Protocol.EXCHANGE,
+                      1 + (int) seed % 2,
+                      SECOND / 2,
+                      Optional.empty()))
               .withCapacity(new CapacitySettings.Fixed(4))
               .withCommonInit(false);
       for (int i = 0; i < count; i++) {

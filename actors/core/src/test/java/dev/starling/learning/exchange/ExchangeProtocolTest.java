@@ -21,6 +21,7 @@ import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.topology.Topology;
 import dev.starling.version.Version;
 import java.util.BitSet;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +32,8 @@ class ExchangeProtocolTest {
   private static final int PARAMETERS = 6;
   private static final LearnerSettings SETTINGS =
       LearnerSettings.defaults()
-          .withGossip(new GossipSettings(GossipSettings.Protocol.EXCHANGE, 1, SECOND))
+          .withGossip(
+              new GossipSettings(GossipSettings.Protocol.EXCHANGE, 1, SECOND, Optional.empty()))
           .withCapacity(new CapacitySettings.Fixed(2));
 
   private final QuadraticTask task = new QuadraticTask(0, 1, PARAMETERS);

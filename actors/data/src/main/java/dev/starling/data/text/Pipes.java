@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.agrona.CloseHelper;
 
 /**
  * Makes pipes readable more than once, as the readers' passes require. The first read copies a pipe
@@ -49,13 +50,7 @@ public final class Pipes {
   /** Deletes the copy of a pipe, if there is one, so that the next run reads the pipe anew. */
   public static void release(Path pipe) {
     FileChannel copy = COPIES.remove(pipe.toAbsolutePath());
-    try {
-      if (copy != null) {
-        copy.close();
-      }
-    } catch (IOException error) {
-      throw new UncheckedIOException(error);
-    }
+    CloseHelper.close(copy);
   }
 
   /** Deletes the copies of all pipes, which nothing may be reading. */

@@ -290,7 +290,7 @@ class RoundsTest {
   @Test
   void shouldMixAsEverWhereNobodyIsHeldToLie() {
     AlgorithmSettings plain = TestSettings.of("dsgd", 1, 1, 0);
-    assertThat(after(30, plain.mixedBy("clipped:0"), 0.1, 0))
+    assertThat(after(30, TestSettings.mixedBy(plain, "clipped:0"), 0.1, 0))
         .containsExactly(after(30, plain, 0.1, 0), ROUNDING);
   }
 
@@ -317,13 +317,14 @@ class RoundsTest {
 
   @Test
   void shouldRefuseMoreNeighboursThanModelsCanBeKeptOf() {
-    AlgorithmSettings dsgd = TestSettings.of("dsgd", 1, 1, 0).mixedBy("trimmed");
-    AlgorithmSettings epidemic = TestSettings.of("epidemic", 1, 1, 0, 0.9).mixedBy("krum");
+    AlgorithmSettings dsgd = TestSettings.mixedBy(TestSettings.of("dsgd", 1, 1, 0), "trimmed");
+    AlgorithmSettings epidemic =
+        TestSettings.mixedBy(TestSettings.of("epidemic", 1, 1, 0, 0.9), "krum");
     Topology complete = Topologies.parse("complete", 100, 1);
     Topology ring = Topologies.parse("ring", 100, 1);
     AlgorithmSpec kind = AlgorithmRegistry.get("dsgd");
     assertThat(kind.requireFits(ring, dsgd)).isSameAs(kind);
-    assertThat(kind.requireFits(complete, dsgd.mixedBy("mean"))).isSameAs(kind);
+    assertThat(kind.requireFits(complete, TestSettings.mixedBy(dsgd, "mean"))).isSameAs(kind);
     assertThatThrownBy(() -> kind.requireFits(complete, dsgd))
         .hasMessageContaining("at most 64 neighbours each, and learner 0 has 99; exponential");
     assertThatThrownBy(() -> AlgorithmRegistry.get("epidemic").requireFits(ring, epidemic))

@@ -11,9 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Runs benchmarks in sequence and writes their results. */
 public final class BenchRun {
@@ -25,7 +25,9 @@ public final class BenchRun {
 
   /** Returns the available benchmarks, one per line. */
   public static String list() {
-    return BenchCatalogue.all().stream().map(each -> "%-16s %s%n".formatted(each.name(), each.title())).collect(Collectors.joining());
+    return BenchCatalogue.all().stream()
+        .map(each -> "%-16s %s%n".formatted(each.name(), each.title()))
+        .collect(Collectors.joining());
   }
 
   /**
@@ -90,8 +92,10 @@ public final class BenchRun {
         if (!comparison.name().contains(cases)) {
           continue;
         }
-        List<ComparisonResult.Line> lines = pace.small() ? Interleaving.measure(comparison, pace) : ComparisonJvm.measure(benchmark.name(), i, pace);
-        ComparisonResult result = new ComparisonResult(benchmark.name(), comparison, lines);
+        ComparisonResult result =
+            pace.small()
+                ? Interleaving.run(benchmark.name(), comparison, pace)
+                : ComparisonJvm.measure(benchmark.name(), comparison, i, pace);
         results.add(result);
         csv.append(BenchTable.csv(result, pace.rounds()));
         show(BenchTable.text(result), table, out);

@@ -26,13 +26,14 @@ final class ComparisonJvm {
   /**
    * Forks a JVM, runs the comparison in it and collects the result.
    *
-   * @param index position of the comparison in its benchmark
+   * @param index position of {@code comparison} in its benchmark
    */
-  static List<ComparisonResult.Line> measure(String benchmark, int index, Pace pace) {
+  static ComparisonResult measure(String benchmark, Comparison comparison, int index, Pace pace) {
     try (ChildProcess child =
         ChildJvm.startWithInheritedErrors(
             ComparisonJvm.class, benchmark, index, pace.rounds(), pace.seconds())) {
-      return List.of(Orders.decode(child.answer(), ComparisonResult.Line[].class));
+      ComparisonResult.Line[] lines = Orders.decode(child.answer(), ComparisonResult.Line[].class);
+      return new ComparisonResult(benchmark, comparison, List.of(lines));
     }
   }
 

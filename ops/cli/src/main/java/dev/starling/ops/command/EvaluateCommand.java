@@ -223,8 +223,7 @@ public final class EvaluateCommand extends BaseCommand implements Runnable {
       if (wantsImportance) {
         sections.put("importance", importances(saved, samples));
       }
-      String json =
-          sections.isEmpty() ? SummaryJson.write(score) : SummaryJson.write(score, sections);
+      String json = SummaryJson.write(score, sections);
       console.print(json + "\n");
     } else {
       print(kind, samples, score);

@@ -64,12 +64,8 @@ public final class HtmlReport {
    * Renders the report.
    *
    * @param plots the result of {@link Plots#all}; missing plots are omitted
+   * @param model the sections that have been built from {@code input.model()}
    */
-  public static String render(ReportInput input, List<Plot> plots) {
-    return render(input, plots, Optional.ofNullable(input.model()).map(ModelSections::new));
-  }
-
-  /** Renders the report with the sections that have been built from {@code input.model()}. */
   static String render(ReportInput input, List<Plot> plots, Optional<ModelSections> model) {
     return new HtmlReport(input, plots, model).render();
   }

@@ -14,12 +14,11 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Exports a run in the Prometheus text format, with units in the metric names and counters ending
@@ -59,11 +58,8 @@ final class PrometheusText {
                     "Unix time at which this node's certificate chain expires.",
                     expiry.getEpochSecond()));
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try {
-      PrometheusTextFormatWriter.create().write(out, new MetricSnapshots(text.metrics));
-    } catch (IOException never) {
-      throw new UncheckedIOException(never);
-    }
+    Uncheck.run(
+        () -> PrometheusTextFormatWriter.create().write(out, new MetricSnapshots(text.metrics)));
     return out.toByteArray();
   }
 

@@ -26,6 +26,7 @@ import dev.starling.summary.UnlistedEvents;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -180,7 +181,11 @@ class HtmlReportTest {
             List.of(),
             null);
 
-    assertThat(HtmlReport.render(input, Plots.all(input)))
+    assertThat(
+            HtmlReport.render(
+                input,
+                Plots.all(input),
+                Optional.ofNullable(input.model()).map(ModelSections::new)))
         .contains("No score", "1 learner ·", "of virtual time")
         .doesNotContain("null", "NaN", "<svg");
   }
@@ -314,6 +319,7 @@ class HtmlReportTest {
   }
 
   private static String render(ReportInput input) {
-    return HtmlReport.render(input, Plots.all(input));
+    return HtmlReport.render(
+        input, Plots.all(input), Optional.ofNullable(input.model()).map(ModelSections::new));
   }
 }

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +39,11 @@ class StalenessPicturesTest {
   @Test
   void shouldListTheStalestLinksAndShowMissingVersionsAsMissing() {
     ReportInput input = input(detail(3, LAW));
-    assertThat(HtmlReport.render(input, Plots.all(input)))
+    assertThat(
+            HtmlReport.render(
+                input,
+                Plots.all(input),
+                Optional.ofNullable(input.model()).map(ModelSections::new)))
         .contains("The 6 stalest of 6 links; links.csv holds all of them")
         .contains("<th>2 → 1</th>", "never directly", "learner pairs have seen none of each other")
         .contains("learner 2", "link: for 31.0 % of its sends the previous model was still queued");

@@ -266,11 +266,7 @@ public final class RunEvaluator {
 
   /** Returns the summary with the sections that need the test set, and with its problems. */
   RunSummary complete(
-      RunSummary measured,
-      RunConfig config,
-      Outcome outcome,
-      List<MetricsRow> rows,
-      Baselines baselines) {
+      RunSummary measured, Outcome outcome, List<MetricsRow> rows, Baselines baselines) {
     String target = evaluationSet.target().name();
     RunSummaryBuilder builder =
         measured.toBuilder()

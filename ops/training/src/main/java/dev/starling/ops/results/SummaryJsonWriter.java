@@ -51,8 +51,7 @@ public record SummaryJsonWriter(
             .notices(notices.isEmpty() ? null : notices)
             .resumed(request.resumed().orElse(null))
             .build();
-    RunSummary summary =
-        evaluator.complete(measured, request.config(), outcome, metrics.rows(), baselines);
+    RunSummary summary = evaluator.complete(measured, outcome, metrics.rows(), baselines);
     directory.writeSummary(summary);
     return summary;
   }

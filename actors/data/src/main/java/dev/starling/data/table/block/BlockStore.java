@@ -4,12 +4,12 @@ import dev.starling.data.LoadProgress;
 import dev.starling.data.text.Pipes;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.agrona.CloseHelper;
 
 /**
  * Keeps decoded blocks for later passes: the first on the heap, and the rest in a temporary file.
@@ -68,12 +68,6 @@ public final class BlockStore implements AutoCloseable {
   public void close() {
     isOpen = false;
     onHeap.clear();
-    try {
-      if (file != null) {
-        file.close();
-      }
-    } catch (IOException error) {
-      throw new UncheckedIOException(error);
-    }
+    CloseHelper.close(file);
   }
 }

@@ -92,9 +92,9 @@ public final class BareChild {
           receivedBytes = 0;
           int work = 0;
           while (work < BURST && send()) {
- work++;
-}
- idle.idle(work + subscription.poll(this::mix, BURST));
+            work++;
+          }
+          idle.idle(work + subscription.poll(this::mix, BURST));
           return receivedBytes;
         });
   }

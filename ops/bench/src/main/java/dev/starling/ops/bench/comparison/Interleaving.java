@@ -9,6 +9,10 @@ import org.agrona.CloseHelper;
 public final class Interleaving {
   private Interleaving() {}
 
+  public static ComparisonResult run(String benchmark, Comparison comparison, Pace pace) {
+    return new ComparisonResult(benchmark, comparison, measure(comparison, pace));
+  }
+
   /** Opens the contenders, measures them, and closes them. */
   public static List<ComparisonResult.Line> measure(Comparison comparison, Pace pace) {
     List<Contender> contenders = comparison.contenders().get();

@@ -5,18 +5,16 @@ import dev.starling.cluster.aeron.DriverProcess;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.ops.bench.child.BareChild;
 import dev.starling.ops.bench.comparison.Contender;
-import dev.starling.ops.bench.comparison.SimpleContender;
 import dev.starling.ops.bench.process.ChildGroup;
 import dev.starling.ops.bench.process.ChildJvm;
-import dev.starling.ops.bench.process.ChildProcess;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.agrona.CloseHelper;
 
 /**
- * Two JVMs that only transfer models to each other, over media drivers configured like Starling's. Measures the model bytes received per second, summed over both JVMs.
+ * Two JVMs that only transfer models to each other, over media drivers configured like Starling's.
+ * Measures the model bytes received per second, summed over both JVMs.
  */
 final class BarePair extends Contender {
   private static final int TERM_BYTES = 16 << 20;
@@ -55,19 +53,20 @@ final class BarePair extends Contender {
             ChildJvm.start(
                 List.of(), DriverProcess.class, directory.apply(i), TERM_BYTES, mtuBytes));
       }
-      children = own(
-          ChildGroup.start(
-              2,
-              i ->
-                  ChildJvm.start(
-                      List.of(),
-                      BareChild.class,
-                      directory.apply(i),
-                      parameters,
-                      channels.get(1 - i),
-                      FIRST_STREAM + 1 - i,
-                      channels.get(i),
-                      FIRST_STREAM + i)));
+      children =
+          own(
+              ChildGroup.start(
+                  2,
+                  i ->
+                      ChildJvm.start(
+                          List.of(),
+                          BareChild.class,
+                          directory.apply(i),
+                          parameters,
+                          channels.get(1 - i),
+                          FIRST_STREAM + 1 - i,
+                          channels.get(i),
+                          FIRST_STREAM + i)));
     } catch (RuntimeException | Error fault) {
       CloseHelper.quietClose(this);
       throw fault;

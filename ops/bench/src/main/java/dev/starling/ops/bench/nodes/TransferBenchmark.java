@@ -22,7 +22,12 @@ public final class TransferBenchmark extends Benchmark {
   @Override
   public List<Comparison> comparisons(Pace pace) {
     String limit = "the media driver's flow control; then copy, check, scale and add";
-    return TransferCase.all(pace).stream().map(each -> new Comparison(each.name(), "bytes of model/s", () -> contenders(each, pace), limit)).toList();
+    return TransferCase.all(pace).stream()
+        .map(
+            each ->
+                new Comparison(
+                    each.name(), "bytes of model/s", () -> contenders(each, pace), limit))
+        .toList();
   }
 
   private static List<Contender> contenders(TransferCase which, Pace pace) {

@@ -57,6 +57,10 @@ public final class UdpTransferBenchmark extends Benchmark {
 
   private static List<Contender> contenders(TransferCase which, int mtu) {
     NodeGroup nodes = NodeGroup.overLoopback(which.images(), mtu, TransportChoice.UDP);
-    return List.of(which.on(nodes, false), which.on(nodes, true), BarePair.overUdp(which.parameters(), mtu), PeerPair.overTcp(which.parameters()));
+    return List.of(
+        which.on(nodes, false),
+        which.on(nodes, true),
+        BarePair.overUdp(which.parameters(), mtu),
+        PeerPair.overTcp(which.parameters()));
   }
 }
