@@ -67,12 +67,15 @@ class ModuleTensors:
             tensor.data = views[id(tensor)] if id(tensor) in views else values.to(device or "cpu", dtype, copy=True)
         self._variances = [views[id(tensor)] for name, tensor in self._named.items()
                            if name.rpartition(".")[2] == "running_var"]
-        slopes = self._views(gradient)
+        self._shared_gradient = gradient
+        self._gradient = gradient if device is None else torch.empty_like(gradient, device=device)
+        slopes = self._views(self._gradient)
         self._slopes = [(tensor, slopes[name]) for name, tensor in self._trained.items()]
 
     def unbind(self) -> None:
         """Gives the module its own tensors back, unchanged."""
-        self.clear_gradients()
+        for tensor in self._trained.values():
+            tensor.grad = None
         for tensor, values in self._originals:
             tensor.data = values
         for buffers, key, tensor in self._places:
@@ -101,16 +104,18 @@ class ModuleTensors:
             variance.abs_()
 
     def clear_gradients(self) -> None:
-        for tensor in self._trained.values():
-            tensor.grad = None
+        """Lets the backward pass accumulate in the gradient's vector, which spares a copy."""
+        self._gradient.zero_()
+        for tensor, slope in self._slopes:
+            if tensor.grad is not slope:
+                tensor.grad = slope
 
     def push(self) -> None:
         """Hands Java the gradient and the buffers."""
         for tensor, slope in self._slopes:
             gradient = tensor.grad
-            if gradient is None:
-                slope.zero_()
-            else:
+            # The user's code may have replaced it, as zero_grad does.
+            if gradient is not slope and gradient is not None:
                 slope.copy_(gradient.to_dense() if gradient.is_sparse else gradient)
         for buffers, key, tensor in self._places_in_theta:
             if buffers[key] is not tensor:
@@ -118,3 +123,4 @@ class ModuleTensors:
                 tensor.data.copy_(buffers[key].data)
         if self._theta is not self._shared:
             self._shared[self._first_buffer:].copy_(self.buffers)
+            self._shared_gradient.copy_(self._gradient)

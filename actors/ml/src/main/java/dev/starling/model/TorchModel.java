@@ -128,6 +128,11 @@ public final class TorchModel implements LibraryModel {
     return parts.stream().map(Part::label).collect(Collectors.joining(" "));
   }
 
+  /** Returns the vector that every step writes; passing it as the gradient spares a copy. */
+  public ParameterVector sharedGradient() {
+    return gradients;
+  }
+
   @Override
   public int parameters() {
     return parameters.length();
@@ -202,7 +207,9 @@ public final class TorchModel implements LibraryModel {
       isWeighted |= batch.weight(row) != 1;
     }
     double loss = ByteBuffer.wrap(compute("train", theta, batch, isWeighted)).getDouble();
-    gradient.copyFrom(gradients);
+    if (!gradient.equals(gradients)) {
+      gradient.copyFrom(gradients);
+    }
     // The forward pass has updated the buffers.
     copyUntrainedTo(theta);
     return loss;

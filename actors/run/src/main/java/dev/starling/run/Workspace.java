@@ -4,6 +4,7 @@ import dev.starling.data.DataSet;
 import dev.starling.learning.SharedParts;
 import dev.starling.learning.method.GossipMethods;
 import dev.starling.model.Batch;
+import dev.starling.model.TorchModel;
 import dev.starling.model.ClippedGradientSum;
 import dev.starling.model.Evaluation;
 import dev.starling.model.Evaluator;
@@ -40,7 +41,7 @@ public final class Workspace implements AutoCloseable {
    */
   Workspace(ModelSpec spec, int features, int classes, int batchSize, float[] classWeights) {
     this(spec, features, classes, batchSize, EVALUATION_ROWS, classWeights);
-    gradient = ParameterVector.allocate(model.parameters());
+    gradient = model instanceof TorchModel torch ? torch.sharedGradient() : ParameterVector.allocate(model.parameters());
   }
 
   /**
