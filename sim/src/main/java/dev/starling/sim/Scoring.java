@@ -25,13 +25,20 @@ import java.util.List;
  * by one thread.
  */
 final class Scoring {
+  /**
+   * Keeps evaluation within a twentieth of a long run, since training costs three forward passes.
+   */
+  private static final int TRAINED_PER_SCORED = 7;
+
   private final RunAssembly assembly;
   private final Workspace workspace;
   private final VirtualCluster cluster;
   private final EvaluatedModels models;
   private final int[] scored;
 
-  /** The steps of all learners between two evaluations; 0 if every row has an evaluation. */
+  /**
+   * The steps that train on as many samples as an evaluation scores; 0 to evaluate for every row.
+   */
   private final long stepsPerEvaluation;
 
   private long dueSteps;
@@ -79,8 +86,9 @@ final class Scoring {
   }
 
   /**
-   * Returns whether the learners have trained on as many samples as an evaluation scores. A node
-   * limits the time of its evaluations, but a simulation must not depend on the machine's speed.
+   * Returns whether enough training has passed for another evaluation. The intervals grow with the
+   * run, so that the steep start of a curve has enough points. A node limits the time of its
+   * evaluations instead, but a simulation must not depend on the machine's speed.
    */
   boolean isDue() {
     return cluster.counters().get(LearnerCounter.STEPS) >= dueSteps;
@@ -88,10 +96,9 @@ final class Scoring {
 
   /** Evaluates the current models. Diverged learners, and those without a model, score NaN. */
   ScoredModels score() {
-    dueSteps =
-        stepsPerEvaluation == 0
-            ? 0
-            : cluster.counters().get(LearnerCounter.STEPS) + stepsPerEvaluation;
+    long steps = cluster.counters().get(LearnerCounter.STEPS);
+    long interval = Math.min(steps / 2, TRAINED_PER_SCORED * stepsPerEvaluation);
+    dueSteps = stepsPerEvaluation == 0 ? 0 : steps + Math.max(stepsPerEvaluation, interval);
     List<LearnerScore> scores = new ArrayList<>();
     ModelDistance disagreement = new ModelDistance(workspace.parameters());
     for (int id : scored) {

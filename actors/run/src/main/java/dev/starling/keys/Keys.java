@@ -704,7 +704,7 @@ public final class Keys {
               "250ms",
               "250ms, or as much longer as keeps evaluation within a twentieth of a lane's time",
               "Reports then come every 250ms to 1s, with the latest scores. A simulation"
-                  + " evaluates once it has trained on as many samples as an evaluation scores,"
+                  + " evaluates once it has trained on one to seven times the samples that an evaluation scores,"
                   + " unless the scores choose its end or its model. Sites evaluate every 250ms");
 
   public static final Key<Double> GRID =

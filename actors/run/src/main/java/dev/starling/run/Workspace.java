@@ -4,13 +4,13 @@ import dev.starling.data.DataSet;
 import dev.starling.learning.SharedParts;
 import dev.starling.learning.method.GossipMethods;
 import dev.starling.model.Batch;
-import dev.starling.model.TorchModel;
 import dev.starling.model.ClippedGradientSum;
 import dev.starling.model.Evaluation;
 import dev.starling.model.Evaluator;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
 import dev.starling.model.ScoreAccumulator;
+import dev.starling.model.TorchModel;
 import dev.starling.params.ParameterVector;
 import org.agrona.CloseHelper;
 
@@ -41,7 +41,10 @@ public final class Workspace implements AutoCloseable {
    */
   Workspace(ModelSpec spec, int features, int classes, int batchSize, float[] classWeights) {
     this(spec, features, classes, batchSize, EVALUATION_ROWS, classWeights);
-    gradient = model instanceof TorchModel torch ? torch.sharedGradient() : ParameterVector.allocate(model.parameters());
+    gradient =
+        model instanceof TorchModel torch
+            ? torch.sharedGradient()
+            : ParameterVector.allocate(model.parameters());
   }
 
   /**
