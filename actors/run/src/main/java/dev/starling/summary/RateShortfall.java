@@ -48,17 +48,23 @@ public record RateShortfall(double share, String text) {
     }
     double pushes =
         totals.get(LearnerCounter.GOSSIP_TICKS) - totals.get(LearnerCounter.PUSHES_BUSY);
-    Optional<RateShortfall> ofUpdates = of("updates", updates, updateRate, learnerSeconds);
+    Optional<RateShortfall> ofUpdates = of("updates", updates, updateRate, learnerSeconds, 0);
+    double timeVariance = hadIdleLearners ? 1 / updates : 0;
     Optional<RateShortfall> ofPushes =
-        of("pushes", pushes, askedGossipRate(measured), learnerSeconds);
+        of("pushes", pushes, askedGossipRate(measured), learnerSeconds, timeVariance);
     return Stream.concat(ofUpdates.stream(), ofPushes.stream())
         .reduce((a, b) -> new RateShortfall(Math.max(a.share, b.share), a.text + " and " + b.text));
   }
 
-  /** Compares a count with a rate per second and learner, which is NaN if none was asked for. */
-  static Optional<RateShortfall> of(String unit, double count, double rate, double learnerSeconds) {
+  /**
+   * Compares a count with a rate per second and learner, which is NaN if none was asked for.
+   *
+   * @param timeVariance the relative variance of a time that was inferred from another count
+   */
+  static Optional<RateShortfall> of(
+      String unit, double count, double rate, double learnerSeconds, double timeVariance) {
     double expected = rate * learnerSeconds;
-    if (count < (1 - TOLERANCE) * expected - DEVIATIONS * Math.sqrt(expected)) {
+    if (count < expected * (1 - TOLERANCE - DEVIATIONS * Math.sqrt(1 / expected + timeVariance))) {
       String text = "%s of %s %s".formatted(compact(count / learnerSeconds), compact(rate), unit);
       return Optional.of(new RateShortfall(1 - count / expected, text));
     }
