@@ -15,7 +15,7 @@ import dev.starling.measure.AchievedGossip;
  */
 public record Clamp(double share, Double carriedRate, Double predictedStaleness) {
   /** Back-pressure below this share is transient, and causes no warning. */
-  private static final double SIGNIFICANT_SHARE = 0.1;
+  public static final double SIGNIFICANT_SHARE = 0.1;
 
   public Clamp {
     carriedRate = Finite.orNull(carriedRate);

@@ -42,7 +42,7 @@ class LanLinkTest {
       RunSummary summary = run.awaitEnd(120);
 
       String told = cluster + "\n" + SummaryJson.write(summary);
-      assertThat(run.printed()).as(told).containsPattern("limited.* to .*: S≈");
+      assertThat(run.printed()).as(told).containsPattern("limited.* to \\d");
       assertThat(run.printed()).as(told).contains("back-pressure from the link or lane for");
       assertThat(run.printed())
           .as(told)

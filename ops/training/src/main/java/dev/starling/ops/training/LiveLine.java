@@ -168,15 +168,13 @@ final class LiveLine implements ProgressLine {
     return now.achieved().clamped() == 0 ? rate : rate + clamped(now.achieved());
   }
 
-  /** Formats the gossip rate achieved under back-pressure and the staleness that it predicts. */
+  /** Formats the gossip rate achieved under back-pressure. */
   private static String clamped(AchievedGossip achieved) {
     String share =
         achieved.clamped() == achieved.learners()
             ? ""
             : " " + achieved.clamped() + "/" + achieved.learners();
-    return ", limited%s to %s%s"
-        .formatted(
-            share, compact(achieved.rate()), clause(": S≈%s", achieved.predictedStaleness(), 2));
+    return ", limited%s to %s".formatted(share, compact(achieved.rate()));
   }
 
   private void noteBytes(RunProgress now) {

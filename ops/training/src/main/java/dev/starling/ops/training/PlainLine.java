@@ -1,14 +1,13 @@
 package dev.starling.ops.training;
 
-import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
+import dev.starling.summary.Clamp;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Spread;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The default progress line, free of internal terms: percentage done, time left and model quality.
@@ -16,9 +15,6 @@ import java.util.Optional;
  */
 final class PlainLine implements ProgressLine {
   private static final String GAP = "  ";
-
-  /** Back-pressure is reported only if it affects at least one in this many learners. */
-  private static final int HICCUP = 10;
 
   private final TimeLeft timeLeft;
   private final int learners;
@@ -44,7 +40,9 @@ final class PlainLine implements ProgressLine {
           "%s of %s online"
               .formatted(NumberFormats.count(now.learners()), NumberFormats.learners(learners)));
     }
-    backPressureNotice(now.achieved()).ifPresent(parts::add);
+    if (now.achieved().clampedShare() >= Clamp.SIGNIFICANT_SHARE) {
+      parts.add("gossip is limited by back-pressure");
+    }
     parts.add(NumberFormats.count(timeLeft.updates(now)) + " updates each");
     while (parts.size() > 1 && String.join(GAP, parts).length() > width) {
       parts.remove(parts.size() - 1);
@@ -62,19 +60,6 @@ final class PlainLine implements ProgressLine {
       return accuracy(accuracy.median(), accuracy.min(), learners) + GAP + updates;
     }
     return loss == null ? updates : loss(loss.median(), loss.max(), learners) + GAP + updates;
-  }
-
-  /** Returns a notice that links or lanes limit the gossip rate, with the predicted staleness. */
-  private static Optional<String> backPressureNotice(AchievedGossip achieved) {
-    double lag = achieved.predictedStaleness();
-    boolean isSignificant =
-        achieved.clamped() > 0 && HICCUP * achieved.clamped() >= achieved.learners();
-    return isSignificant && Double.isFinite(lag)
-        ? Optional.of(
-            "gossip is limited by back-pressure; expected staleness "
-                + NumberFormats.fixed(lag, 1)
-                + " updates")
-        : Optional.empty();
   }
 
   private String progress(RunProgress now) {

@@ -48,19 +48,17 @@ public class LiveLineTest {
   }
 
   @Test
-  void shouldTellAtOnceWhatALimitedLinkWillGive() {
+  void shouldTellWhatALimitedLinkCarriesWithoutASecondPrediction() {
     AchievedGossip all =
         new AchievedGossip(16, 16, 16 * 138.0, 16, 16 / 2.104, AchievedGossip.NONE.anchors());
     assertThat(new LiveLine(run()).render(progress(12, 1000, 0, all), WIDE))
-        .contains("λ 276 of 277, limited to 138: S≈2.10  ");
+        .contains("λ 276 of 277, limited to 138  ");
     AchievedGossip some =
         new AchievedGossip(16, 3, 16 * 250.0, 16, 16 / 1.204, AchievedGossip.NONE.anchors());
     assertThat(new LiveLine(run()).render(progress(12, 1000, 0, some), WIDE))
-        .contains("λ 276 of 277, limited 3/16 to 250: S≈1.20  ");
-    AchievedGossip lawless =
-        new AchievedGossip(16, 16, 16 * 138.0, 0, 0, AchievedGossip.NONE.anchors());
-    assertThat(new LiveLine(run()).render(progress(12, 1000, 0, lawless), WIDE))
-        .contains("λ 276 of 277, limited to 138  ");
+        .contains("λ 276 of 277, limited 3/16 to 250  ");
+    assertThat(new PlainLine(run()).render(progress(12, 1000, 0, some), WIDE))
+        .contains("  gossip is limited by back-pressure  ");
   }
 
   @Test
