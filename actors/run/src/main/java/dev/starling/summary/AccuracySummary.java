@@ -1,7 +1,6 @@
 package dev.starling.summary;
 
 import dev.starling.measure.LearnerScore;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -21,21 +20,11 @@ public record AccuracySummary(
 
   /** Returns the section, or null if no learner has an accuracy. */
   public static AccuracySummary of(List<LearnerScore> scores, Double worstSecondsTo80) {
-    double[] values =
-        scores.stream()
-            .filter(score -> !score.quarantined())
-            .mapToDouble(LearnerScore::accuracy)
-            .filter(Double::isFinite)
-            .toArray();
-    Spread spread = Spread.of(values);
+    Spread spread = Spread.of(scores, LearnerScore::accuracy);
+    double mean = Spread.mean(scores, LearnerScore::accuracy);
     return spread == null
         ? null
-        : new AccuracySummary(
-            spread.min(),
-            spread.median(),
-            spread.max(),
-            Arrays.stream(values).average().orElseThrow(),
-            worstSecondsTo80);
+        : new AccuracySummary(spread.min(), spread.median(), spread.max(), mean, worstSecondsTo80);
   }
 
   public Spread spread() {

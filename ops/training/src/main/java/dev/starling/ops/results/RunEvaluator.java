@@ -5,7 +5,6 @@ import dev.starling.config.RunConfig;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.keys.Keys;
-import dev.starling.measure.LearnerScore;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.model.ModelSpec;
 import dev.starling.run.RunAssembly;
@@ -311,11 +310,6 @@ public final class RunEvaluator {
   }
 
   private static Spread spread(Outcome outcome, DoubleUnaryOperator ofLoss) {
-    return Spread.of(
-        outcome.measured().test().stream()
-            .filter(score -> !score.quarantined())
-            .mapToDouble(LearnerScore::loss)
-            .map(ofLoss)
-            .toArray());
+    return Spread.of(outcome.measured().test(), score -> ofLoss.applyAsDouble(score.loss()));
   }
 }
