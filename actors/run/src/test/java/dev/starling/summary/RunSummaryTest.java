@@ -149,7 +149,7 @@ class RunSummaryTest {
             "algorithm",
             "topology");
     assertThat(names(json.get("accuracy")))
-        .containsExactly("min", "median", "max", "worstSecondsTo80");
+        .containsExactly("min", "median", "max", "mean", "worstSecondsTo80");
     assertThat(names(json.get("loss"))).containsExactly("min", "median", "max");
     assertThat(names(json.get("problems").get(0))).containsExactly("what", "cause", "remedy");
     assertThat(names(json.get("rmse"))).containsExactly("min", "median", "max");
