@@ -307,9 +307,7 @@ class SummaryTextTest {
             .lanes(new LaneShares(2, 0.4, 0.25, 0.2, 0.05, 0.1))
             .build();
     assertThat(text(held))
-        .contains(
-            "back-pressure from the link or lane for 98.0 % of the time: λ 138, which predicts a"
-                + " staleness of 2.11")
+        .contains("back-pressure from the link or lane for 98.0 % of the time: λ 138\n")
         .contains(
             "this gossip rate meets the staleness target at up to "
                 + NumberFormats.compact(run.updates().rate() / 4))
