@@ -25,7 +25,8 @@ public interface CapacityController {
     if (settings instanceof CapacitySettings.Opportunistic opportunistic) {
       return new OpportunisticCapacity(opportunistic, readersPerEvent);
     }
-    return new FixedCapacity((CapacitySettings.Fixed) settings);
+    double fixed = ((CapacitySettings.Fixed) settings).rate();
+    return (updateRate, live) -> live > 1 ? fixed : 0;
   }
 
   /**

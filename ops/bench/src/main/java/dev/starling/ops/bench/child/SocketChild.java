@@ -1,5 +1,6 @@
 package dev.starling.ops.bench.child;
 
+import org.apache.commons.io.function.Uncheck;
 import dev.starling.ops.bench.comparison.Stopwatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -101,22 +102,18 @@ public final class SocketChild {
   }
 
   private double work(double seconds) {
-    Stopwatch.rate(seconds * WARMUP, this::dutyCycle);
-    return Stopwatch.rate(seconds, this::dutyCycle);
+    Stopwatch.rate(seconds * WARMUP, () -> Uncheck.getAsInt(this::dutyCycle));
+    return Stopwatch.rate(seconds, () -> Uncheck.getAsInt(this::dutyCycle));
   }
 
   /** Returns the model bytes received. */
-  private double dutyCycle() {
-    try {
-      int written = write();
-      int read = read();
-      if (written + read == 0) {
-        selector.select(ready -> {}, MAX_WAIT_MS);
-      }
-      return read;
-    } catch (IOException fault) {
-      throw new UncheckedIOException(fault);
+  private int dutyCycle() throws IOException {
+    int written = write();
+    int read = read();
+    if (written + read == 0) {
+      selector.select(ready -> {}, MAX_WAIT_MS);
     }
+    return read;
   }
 
   private int write() throws IOException {

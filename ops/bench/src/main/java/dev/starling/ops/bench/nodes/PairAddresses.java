@@ -1,5 +1,6 @@
 package dev.starling.ops.bench.nodes;
 
+import org.apache.commons.io.function.Uncheck;
 import dev.starling.platform.LocalPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,10 +30,6 @@ final class PairAddresses {
   }
 
   private static int freePort(String host) {
-    try {
-      return LocalPorts.probeUdp(new InetSocketAddress(host, 0));
-    } catch (IOException fault) {
-      throw new UncheckedIOException(host + " has no free UDP port", fault);
-    }
+    return Uncheck.get(() -> LocalPorts.probeUdp(new InetSocketAddress(host, 0)), () -> host + " has no free UDP port");
   }
 }

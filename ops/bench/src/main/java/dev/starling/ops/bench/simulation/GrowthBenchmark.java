@@ -29,12 +29,7 @@ public final class GrowthBenchmark extends Benchmark {
   public GrowthBenchmark() {
     super(
         "growth",
-        "scaling with the number of learners, in virtual time on one core: softmax "
-            + FEATURES
-            + "-"
-            + CLASSES
-            + ", batch "
-            + BATCH);
+        "scaling with the number of learners, in virtual time on one core: softmax %d-%d, batch %d".formatted(FEATURES, CLASSES, BATCH));
   }
 
   @Override
@@ -54,9 +49,7 @@ public final class GrowthBenchmark extends Benchmark {
             sizes,
             NEVER,
             n -> 1,
-            "cache misses, and version vectors with one entry per learner up to 512 learners",
-            last(sizes),
-            sizes[0]),
+            "cache misses, and version vectors with one entry per learner up to 512 learners"),
         comparison(
             "λ = r·H(n−1)",
             "updates/s",
@@ -70,7 +63,6 @@ public final class GrowthBenchmark extends Benchmark {
    * Builds a comparison of the largest size against the smaller ones.
    *
    * @param pushRate λ for a number of learners
-   * @param bare model counts for which a bare loop is measured too
    */
   private static Comparison comparison(
       String name,
@@ -78,38 +70,17 @@ public final class GrowthBenchmark extends Benchmark {
       int[] sizes,
       double updateRate,
       IntToDoubleFunction pushRate,
-      String limit,
-      int... bare) {
-    int most = last(sizes);
+      String limit) {
+    int most = sizes[sizes.length - 1];
     return new Comparison(
-        name + ", ratios of " + label(most),
+        name + ", ratios of " + VirtualLearners.label(most),
         unit,
         () -> {
           // One data set for all learner counts, so that cache locality is the same for all.
           DataSet data = GeneratedData.of(BATCH * most, FEATURES, CLASSES);
-          Stream<Contender> grown =
-              IntStream.concat(IntStream.of(most), Arrays.stream(sizes, 0, sizes.length - 1))
-                  .mapToObj(
-                      n ->
-                          new VirtualLearners(
-                              label(n), n, updateRate, pushRate.applyAsDouble(n), data));
-          return Stream.concat(grown, Arrays.stream(bare).mapToObj(GrowthBenchmark::bare)).toList();
+          return IntStream.concat(IntStream.of(most), Arrays.stream(sizes, 0, sizes.length - 1))
+ .<Contender>mapToObj(n -> new VirtualLearners(n, updateRate, pushRate.applyAsDouble(n), data)).toList();
         },
         limit);
-  }
-
-  private static Contender bare(int learners) {
-    VersionSettings tracked = LearnerSettings.defaults().versions();
-    int origins = learners <= tracked.fullUpTo() ? learners : tracked.tracked();
-    return new BareModels(
-        "bare loop, " + label(learners), learners, (FEATURES + 1) * CLASSES, origins);
-  }
-
-  private static String label(int learners) {
-    return String.format(Locale.ROOT, "n = %,d", learners);
-  }
-
-  private static int last(int[] sizes) {
-    return sizes[sizes.length - 1];
   }
 }

@@ -1,5 +1,6 @@
 package dev.starling.ops.bench.simulation;
 
+import java.util.Locale;
 import dev.starling.data.DataSet;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.Learner;
@@ -44,8 +45,8 @@ final class VirtualLearners extends Contender {
    * @param updateRate r: single-step updates per second and learner
    * @param pushRate λ: pushes per second and learner
    */
-  VirtualLearners(String name, int learners, double updateRate, double pushRate, DataSet data) {
-    super(name);
+  VirtualLearners(int learners, double updateRate, double pushRate, DataSet data) {
+    super(label(learners));
     this.learners = learners;
     this.pushRate = pushRate;
     this.data = data;
@@ -69,6 +70,10 @@ final class VirtualLearners extends Contender {
                 new Learner(id, settings, task(id), topology, SEED, incarnation, shared),
             VirtualOptions.DEFAULT);
     own(cluster).start();
+  }
+
+  static String label(int learners) {
+    return String.format(Locale.ROOT, "n = %,d", learners);
   }
 
   private PartitionTask task(int learner) {
