@@ -8,6 +8,7 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.settings.EvaluationSettings;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class EvaluatedModelTest {
@@ -52,7 +53,8 @@ class EvaluatedModelTest {
     LearnerSettings settings =
         BowlCluster.paced(1)
             .withEvaluation(new EvaluationSettings(0, true))
-            .withGossip(GossipSettings.rounds(AlgorithmRegistry.get("local-sgd").defaults()));
+            .withGossip(
+                GossipSettings.rounds(AlgorithmRegistry.get("local-sgd").configure(Map.of())));
     // The optima are -1 and 1, so every average is 0.
     try (BowlCluster bowls =
         new BowlCluster(2, 1, id -> settings, id -> 2 * id - 1, 1, VirtualOptions.DEFAULT)) {

@@ -11,6 +11,7 @@ import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -84,7 +85,8 @@ class ExchangedObjectiveTest {
     return LearnerSettings.defaults()
         .withOptimizer(new OptimizerSettings(StepSchedule.constant(0.01), 0, 0))
         .withGossip(
-            GossipSettings.anchoredPush(AlgorithmRegistry.get("anchored-gossip").defaults()))
+            GossipSettings.anchoredPush(
+                AlgorithmRegistry.get("anchored-gossip").configure(Map.of())))
         .withObjective(new Objective(true, meanSamples, Anchor.MAX_SCALE, frequency));
   }
 }

@@ -54,7 +54,7 @@ class StagedRunTest {
     train(
         3 * STAGES,
         STAGES,
-        AlgorithmRegistry.get("local-sgd").defaults(),
+        AlgorithmRegistry.get("local-sgd").configure(Map.of()),
         new VirtualRunListener() {
           @Override
           public void onStopped(Learner learner) {

@@ -12,6 +12,7 @@ import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -64,11 +65,11 @@ class UnequalPartitionsTest {
 
   private static GossipSettings gossipOf(AlgorithmSpec spec) {
     return switch (spec.timing()) {
-      case SYNCHRONOUS -> GossipSettings.rounds(spec.defaults());
-      case ASYNCHRONOUS -> GossipSettings.asynchronous(spec.defaults());
+      case SYNCHRONOUS -> GossipSettings.rounds(spec.configure(Map.of()));
+      case ASYNCHRONOUS -> GossipSettings.asynchronous(spec.configure(Map.of()));
       case GOSSIP ->
-          spec.defaults().isAnchored()
-              ? GossipSettings.anchoredPush(spec.defaults())
+          spec.configure(Map.of()).isAnchored()
+              ? GossipSettings.anchoredPush(spec.configure(Map.of()))
               : spec.name().equals("exchange") ? GossipSettings.EXCHANGE : GossipSettings.PUSH;
     };
   }

@@ -58,7 +58,8 @@ class VirtualLawTest {
   void shouldDecideTheSameWithoutTheExactMatrix() {
     // The exact staleness is for reports: it never flows back into what learners do.
     NetworkOptions network = NetworkOptions.PERFECT.withLoss(0.1, 0).withBytesPerSecond(2_000);
-    CapacitySettings capacity = CapacitySettings.Law.closedLoop(1);
+    CapacitySettings capacity =
+        new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN);
     try (BowlCluster measured = BowlCluster.of(8, SEED, capacity, network).start();
         BowlCluster unmeasured = BowlCluster.of(8, SEED, capacity, network).start()) {
       assertThat(measured.measure(100, 0.1).rows()).isPositive();
@@ -92,7 +93,7 @@ class VirtualLawTest {
         BowlCluster.of(
                 8,
                 SEED,
-                CapacitySettings.Law.closedLoop(1),
+                new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN),
                 NetworkOptions.PERFECT.withLoss(0.3, 0))
             .start()) {
       bowls.runUntil(300);

@@ -11,6 +11,7 @@ import dev.starling.random.RandomStream;
 import dev.starling.topology.Topologies;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,7 +67,7 @@ class ChocoSgdTest {
 
   @Test
   void shouldMixOnAGraphThatStaysWhenLearnersAreLost() {
-    AlgorithmSettings defaults = AlgorithmRegistry.get("choco").defaults();
+    AlgorithmSettings defaults = AlgorithmRegistry.get("choco").configure(Map.of());
     try (ChocoSgd choco =
         new ChocoSgd(TestSettings.roundSetup(defaults, new SgdOptimizer(0), 9, 1))) {
       assertThat(choco.graph(Topologies.exactMean(6), 0).period()).isEqualTo(1);
@@ -77,7 +78,7 @@ class ChocoSgdTest {
   void shouldRefuseMoreNeighboursThanModelsCanBeKeptOf() {
     AlgorithmSpec choco = AlgorithmRegistry.get("choco");
     assertThatThrownBy(
-            () -> choco.requireFits(Topologies.parse("complete", 99, 0), choco.defaults()))
+            () -> choco.requireFits(Topologies.parse("complete", 99, 0), choco.configure(Map.of())))
         .hasMessageStartingWith("choco needs at most 64 neighbours each")
         .hasMessageEndingWith("; random-regular:6 would do");
   }

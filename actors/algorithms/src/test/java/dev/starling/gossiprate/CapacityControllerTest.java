@@ -24,7 +24,9 @@ class CapacityControllerTest {
 
   @Test
   void shouldRaiseTheIntegralWhenPushesBringMoreThanTheTarget() {
-    CapacityController loop = controller(CapacitySettings.Law.closedLoop(1), "complete", ALL);
+    CapacityController loop =
+        controller(
+            new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN), "complete", ALL);
     loop.onMixed(3, 0.5, 0);
     assertThat(loop.integral()).isCloseTo(0.02, within(1e-12));
     loop.onMixed(1, 0.5, 0.12);
@@ -41,7 +43,9 @@ class CapacityControllerTest {
   }
 
   private double rateAfterLags(double lag) {
-    CapacityController loop = controller(CapacitySettings.Law.closedLoop(1), "complete", ALL);
+    CapacityController loop =
+        controller(
+            new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN), "complete", ALL);
     for (int push = 0; push < 500; push++) {
       loop.onLag(lag, true);
     }
@@ -50,14 +54,18 @@ class CapacityControllerTest {
 
   @Test
   void shouldKeepTheIntegralWithinItsLimit() {
-    CapacityController loop = controller(CapacitySettings.Law.closedLoop(1), "complete", ALL);
+    CapacityController loop =
+        controller(
+            new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN), "complete", ALL);
     loop.onMixed(1e6, 0.5, 0);
     assertThat(loop.integral()).isEqualTo(2);
   }
 
   @Test
   void shouldOnlyAverageTheIntegralWhereASampleSaysNothing() {
-    CapacityController loop = controller(CapacitySettings.Law.closedLoop(1), "complete", ALL);
+    CapacityController loop =
+        controller(
+            new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN), "complete", ALL);
     loop.onMixed(Double.NaN, 0.5, 1);
     assertThat(loop.integral()).isEqualTo(0.5);
   }
@@ -65,7 +73,9 @@ class CapacityControllerTest {
   @Test
   void shouldWeighSamplesByTheShareOfOriginsThatGiveNone() {
     Origins half = Origins.of(8, 1, 4, 0);
-    CapacityController loop = controller(CapacitySettings.Law.closedLoop(1), "complete", half);
+    CapacityController loop =
+        controller(
+            new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN), "complete", half);
     loop.onMixed(2, 0.5, 0);
     assertThat(loop.integral()).isCloseTo(0.02, within(1e-12));
     loop.onMixed(Double.NaN, 0.5, 0);

@@ -40,11 +40,6 @@ public sealed interface CapacitySettings {
     public static Law feedForward(double target) {
       return new Law(target, false, DEFAULT_GAIN);
     }
-
-    /** Returns closed-loop settings: the analytical rate with feedback at the default gain. */
-    public static Law closedLoop(double target) {
-      return new Law(target, true, DEFAULT_GAIN);
-    }
   }
 
   /**

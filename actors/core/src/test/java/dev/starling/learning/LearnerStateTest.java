@@ -306,7 +306,7 @@ class LearnerStateTest {
                     new StepSchedule(StepSchedule.Shape.COSINE, 0.1, 600, 10_000 * SECOND),
                     0.9,
                     0.01))
-            .withCapacity(CapacitySettings.Law.closedLoop(1));
+            .withCapacity(new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN));
     if (shape == Shape.PRIMAL) {
       return settings.withGossip(
           GossipSettings.anchoredPush(GossipAlgorithmSettings.of(AlgorithmSettings.PRIMAL_GOSSIP)));

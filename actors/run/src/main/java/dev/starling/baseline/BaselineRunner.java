@@ -72,7 +72,9 @@ public final class BaselineRunner {
     BaselineRunner runner = new BaselineRunner(assembly, updatesPerLearner, seconds, progress);
     runner.runOn(Math.min(threads, runner.scores.length));
     return new Baselines(
-        runner.scores[CENTRALISED], Arrays.asList(runner.scores).subList(1, runner.scores.length));
+        runner.scores[CENTRALISED],
+        Arrays.asList(runner.scores).subList(1, runner.scores.length),
+        0);
   }
 
   private static void requireUpdates(RunAssembly assembly, long[] updates) {

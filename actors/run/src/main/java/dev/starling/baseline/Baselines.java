@@ -14,11 +14,6 @@ import java.util.Objects;
  * @param shortenedTo the updates per learner if they are fewer than those of the run; else 0
  */
 public record Baselines(BaselineScore centralised, List<BaselineScore> isolated, long shortenedTo) {
-  /** Creates baselines of the run's own length. */
-  public Baselines(BaselineScore centralised, List<BaselineScore> isolated) {
-    this(centralised, isolated, 0);
-  }
-
   public Baselines {
     Objects.requireNonNull(centralised, "centralised");
     isolated = List.copyOf(isolated);

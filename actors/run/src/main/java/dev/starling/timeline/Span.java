@@ -18,11 +18,6 @@ public final class Span {
 
   private Span() {}
 
-  /** Encodes an activity that belongs to no learner. */
-  public static long of(Occupation occupation) {
-    return of(occupation, NOBODY, NOBODY);
-  }
-
   /**
    * @param learner below 2²⁸ − 1, or {@link #NOBODY}
    * @param peer the source of a mixed model or the target of a sent one; same range as {@code

@@ -72,7 +72,11 @@ public final class Track {
   /** Attributes the unaccounted time up to {@code nowNs} to {@code occupation}. */
   public void fill(Occupation occupation, long nowNs) {
     if (on && doing == Span.UNREPORTED) {
-      tell(nowNs - accountedNs < SHORTEST_NS ? Span.UNREPORTED : Span.of(occupation), nowNs);
+      tell(
+          nowNs - accountedNs < SHORTEST_NS
+              ? Span.UNREPORTED
+              : Span.of(occupation, Span.NOBODY, Span.NOBODY),
+          nowNs);
     }
   }
 

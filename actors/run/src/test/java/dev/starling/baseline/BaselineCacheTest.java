@@ -30,7 +30,8 @@ class BaselineCacheTest {
                   new Evaluation(Double.NaN, Double.NaN, 1000),
                   new Evaluation(Double.POSITIVE_INFINITY, 0.1, 600),
                   -1,
-                  List.of())));
+                  List.of())),
+          0);
 
   @TempDir Path directory;
 

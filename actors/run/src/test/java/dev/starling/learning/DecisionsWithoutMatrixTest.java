@@ -72,7 +72,7 @@ class DecisionsWithoutMatrixTest {
     LearnerSettings settings =
         LearnerSettings.defaults()
             .withPace(UpdatePace.poisson(1))
-            .withCapacity(CapacitySettings.Law.closedLoop(1))
+            .withCapacity(new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN))
             .withGossip(
                 protocol == GossipSettings.Protocol.EXCHANGE
                     ? GossipSettings.EXCHANGE

@@ -26,7 +26,7 @@ class LearnerAllocationTest {
               new OptimizerSettings(
                   new StepSchedule(StepSchedule.Shape.COSINE, 0.1, 0, 1L << 60), 0.9, 0.01))
           .withMixing(new GossipMixingRule.StalenessWeighted())
-          .withCapacity(CapacitySettings.Law.closedLoop(1));
+          .withCapacity(new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN));
 
   @Test
   void shouldAllocateNothingPerInput() {

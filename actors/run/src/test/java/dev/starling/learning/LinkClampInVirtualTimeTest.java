@@ -70,7 +70,7 @@ class LinkClampInVirtualTimeTest {
     LearnerSettings settings =
         LearnerSettings.defaults()
             .withPace(UpdatePace.poisson(1))
-            .withCapacity(CapacitySettings.Law.closedLoop(1));
+            .withCapacity(new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN));
     return new VirtualHost(n, i -> settings, i -> new QuadraticTask(0, 1, 1), 0, SEED);
   }
 

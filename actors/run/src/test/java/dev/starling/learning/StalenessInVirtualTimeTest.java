@@ -58,7 +58,8 @@ class StalenessInVirtualTimeTest {
   @CsvSource({"8, 0", "8, 0.3", "32, 0.3"})
   void shouldHoldTheTargetWithFeedbackWhateverIsLost(int n, double loss) {
     // Simulated independently: within 0.98 and 1.035 in 12 of 12 runs.
-    try (VirtualHost host = host(n, CapacitySettings.Law.closedLoop(1), loss, SEED)) {
+    try (VirtualHost host =
+        host(n, new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN), loss, SEED)) {
       double mean = measure(host, 300, n == 8 ? 2000 : 800).mean();
       assertThat(mean).as("seed %d", SEED).isBetween(0.95, 1.06);
     }
@@ -82,7 +83,8 @@ class StalenessInVirtualTimeTest {
   @ParameterizedTest
   @CsvSource({"8, 2500", "32, 700"})
   void shouldReachTheTargetByExchangeAtHalfTheRate(int n, double seconds) {
-    try (VirtualHost host = exchanging(n, CapacitySettings.Law.closedLoop(1))) {
+    try (VirtualHost host =
+        exchanging(n, new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN))) {
       assertThat(measure(host, 300, seconds).mean()).as("seed %d", SEED).isCloseTo(1, within(0.05));
       double half = StalenessLaw.requiredGossipRate(1, n, 1) / 2;
       assertThat(host.learners[0].gossipRate())
@@ -113,7 +115,8 @@ class StalenessInVirtualTimeTest {
   }
 
   private static long traceOf(long seed) {
-    try (VirtualHost host = host(8, CapacitySettings.Law.closedLoop(1), 0.1, seed)) {
+    try (VirtualHost host =
+        host(8, new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN), 0.1, seed)) {
       host.runUntil(50);
       return host.trace();
     }

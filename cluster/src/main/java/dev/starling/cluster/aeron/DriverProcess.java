@@ -150,12 +150,7 @@ public final class DriverProcess {
         : null;
   }
 
-  static MediaDriver.Context context(Path directory, int termBytes, int mtuBytes)
-      throws IOException {
-    return context(directory, termBytes, mtuBytes, false, new DelayTolerance());
-  }
-
-  private static MediaDriver.Context context(
+  static MediaDriver.Context context(
       Path directory, int termBytes, int mtuBytes, boolean savesCpu, DelayTolerance tolerance)
       throws IOException {
     int socketBytes = SocketBuffers.receiveBytes();

@@ -121,7 +121,12 @@ public final class LinkProbe implements AutoCloseable {
       Path files = DriverDirectory.createPrivate(directory);
       driver =
           MediaDriver.launch(
-              DriverProcess.context(files, TransportBudget.MIN_TERM_BYTES, planned.mtuBytes())
+              DriverProcess.context(
+                      files,
+                      TransportBudget.MIN_TERM_BYTES,
+                      planned.mtuBytes(),
+                      false,
+                      new DelayTolerance())
                   .errorHandler(LinkProbe::log));
       return new LinkProbe(driver, files.toString(), planned, clock);
     } catch (IOException | AeronException fault) {

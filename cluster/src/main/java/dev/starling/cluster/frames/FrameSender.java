@@ -190,16 +190,8 @@ public final class FrameSender {
   /**
    * Sends frames until the message is complete or Aeron refuses a claim.
    *
-   * @return the number of frames sent
-   */
-  public int advance() {
-    return advance(Long.MAX_VALUE);
-  }
-
-  /**
-   * Sends like {@link #advance()}, but not without limit.
-   *
    * @param maxBytes no further frame begins once this call has sent so many bytes
+   * @return the number of frames sent
    */
   public int advance(long maxBytes) {
     int frames = 0;

@@ -386,7 +386,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
 
   private int advance() {
     long before = log.track().turnTo(Occupation.SEND, learner.id(), cursor.target());
-    int frames = cursor.advance();
+    int frames = cursor.advance(Long.MAX_VALUE);
     log.track().turnBack(before);
     return frames;
   }

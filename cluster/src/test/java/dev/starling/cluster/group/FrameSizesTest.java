@@ -155,7 +155,7 @@ class FrameSizesTest {
     FrameSender sender = beginPush(bits);
     from.parameters().set(LENGTH / 2, Float.NaN);
 
-    await(() -> receive() && sender.advance() >= 0 && sender.hasOutcome());
+    await(() -> receive() && sender.advance(Long.MAX_VALUE) >= 0 && sender.hasOutcome());
     await(
         () ->
             receive() && log.get(LaneCounter.FRAMES_RECEIVED) >= log.get(LaneCounter.FRAMES_SENT));

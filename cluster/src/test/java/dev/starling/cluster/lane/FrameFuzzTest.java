@@ -100,7 +100,7 @@ class FrameFuzzTest {
                 protocol,
                 capacity,
                 200,
-                CapacitySettings.Law.closedLoop(1),
+                new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN),
                 rule(mixing),
                 AlgorithmSettings.GOSSIP,
                 0,

@@ -95,11 +95,6 @@ public final class VirtualMember {
     lookSoon();
   }
 
-  /** Declares, before the member joins, that its job has restarted it. */
-  public void markRestarted() {
-    shared.set(HeaderWord.RESTARTED, 1);
-  }
-
   /** Waits until the member {@link #hasJoined} or {@link #hasMissedEnd}, or the time is over. */
   public void join(long timeoutNs, Runnable then) {
     await(() -> hasJoined() || hasMissedEnd(), timeoutNs, then);
@@ -252,11 +247,6 @@ public final class VirtualMember {
 
   public boolean hasMissedEnd() {
     return shared.get(HeaderWord.ENDED) != 0;
-  }
-
-  /** Whether this member should save the model now. */
-  public boolean isSaver() {
-    return shared.isSaver();
   }
 
   /** Whether the latest node has begun from a peer's model. */

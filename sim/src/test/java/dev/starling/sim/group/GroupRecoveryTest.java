@@ -119,24 +119,26 @@ class GroupRecoveryTest {
   void shouldHandTheSavingOnWithinASecondAndNotBackToARestartedMember() {
     List<VirtualMember> members = training(STEP_NS, STEP_NS, STEP_NS);
     fixture.runFor(1);
-    assertThat(members).filteredOn(VirtualMember::isSaver).hasSize(1);
+    assertThat(members).filteredOn(each -> each.shared().isSaver()).hasSize(1);
 
-    VirtualMember dead = members.stream().filter(VirtualMember::isSaver).findFirst().orElseThrow();
+    VirtualMember dead =
+        members.stream().filter(each -> each.shared().isSaver()).findFirst().orElseThrow();
     int machine = members.indexOf(dead);
     members.remove(machine).crash();
     fixture.runFor(1);
-    assertThat(members).filteredOn(VirtualMember::isSaver).hasSize(1);
+    assertThat(members).filteredOn(each -> each.shared().isSaver()).hasSize(1);
 
     VirtualMember restarted = restart(machine);
     fixture.awaitJoin(List.of(restarted));
-    assertThat(restarted.isSaver()).isFalse();
+    assertThat(restarted.shared().isSaver()).isFalse();
   }
 
   @Test
   void shouldLetOneSurvivorSaveWhenTheSaverDiesWhileItHoldsTheMean() {
     List<VirtualMember> members = training(STEP_NS, STEP_NS, STEP_NS);
     fixture.runFor(1);
-    VirtualMember saver = members.stream().filter(VirtualMember::isSaver).findFirst().orElseThrow();
+    VirtualMember saver =
+        members.stream().filter(each -> each.shared().isSaver()).findFirst().orElseThrow();
     members.forEach(fixture::finish);
     fixture.runUntil(() -> !saver.state().mean().equals(Mean.NONE));
 
@@ -144,7 +146,7 @@ class GroupRecoveryTest {
     members.remove(saver);
     fixture.awaitFinish(members);
 
-    assertThat(members).filteredOn(VirtualMember::isSaver).hasSize(1);
+    assertThat(members).filteredOn(each -> each.shared().isSaver()).hasSize(1);
   }
 
   @ParameterizedTest(name = "the others train on: {0}")
@@ -245,7 +247,7 @@ class GroupRecoveryTest {
   private VirtualMember restart(int machine) {
     VirtualMember member =
         fixture.start(new VirtualMember.Options(machine, DEFAULTS), new float[1]);
-    member.markRestarted();
+    member.shared().set(HeaderWord.RESTARTED, 1);
     return member;
   }
 }

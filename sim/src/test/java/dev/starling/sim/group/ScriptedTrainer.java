@@ -130,7 +130,7 @@ final class ScriptedTrainer {
     // The gain is 1, but the nodes switch between the weights and their extrapolation.
     member.shared().set(HeaderWord.OUTER_GAIN, schedule.seed() % 2 == 0 ? 1 : 0);
     if (isRestarted) {
-      member.markRestarted();
+      member.shared().set(HeaderWord.RESTARTED, 1);
     }
     member.join(JOIN_TIMEOUT_NS, this::onJoined);
   }
@@ -235,7 +235,7 @@ final class ScriptedTrainer {
             mean,
             Arrays.hashCode(parameters),
             isDiverged,
-            size > 0 && member.isSaver()));
+            size > 0 && member.shared().isSaver()));
     long delayNs = random.nextInt(2) == 0 ? 0 : between(0, 3, random);
     if (size == VirtualMember.TIMED_OUT) {
       troubles.add(new long[] {startNs, group.nowNs() + delayNs + stepNs});

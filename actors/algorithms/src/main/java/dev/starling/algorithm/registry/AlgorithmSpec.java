@@ -248,11 +248,6 @@ public final class AlgorithmSpec {
     return mixingPeriod == null ? 1 : values.getInt(mixingPeriod);
   }
 
-  /** Returns the settings of a run that sets nothing. */
-  public AlgorithmSettings defaults() {
-    return configure(Map.of());
-  }
-
   /**
    * Checks the user's settings and completes them with defaults.
    *

@@ -12,6 +12,7 @@ import dev.starling.params.ParameterVector;
 import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -39,7 +40,7 @@ class AsyncAlgorithmsTest {
   @Test
   void shouldRefuseGraphsOnWhichAnAlgorithmWouldNotDoWhatItIsFor() {
     AlgorithmSpec fresh = AlgorithmRegistry.get("fresh-gradient");
-    AlgorithmSettings defaults = fresh.defaults();
+    AlgorithmSettings defaults = fresh.configure(Map.of());
     assertThatThrownBy(
             () -> fresh.requireFits(Topologies.parse("directed-ring", 9, SEED), defaults))
         .hasMessageContaining("or directed; ring");
@@ -52,12 +53,12 @@ class AsyncAlgorithmsTest {
   void shouldRefuseMomentumWithWhichLearnersDriftApart() {
     AlgorithmSpec noloco = AlgorithmRegistry.get("noloco");
     Topology complete = Topologies.parse("complete", 8, SEED);
-    assertThat(noloco.requireFits(complete, noloco.defaults())).isSameAs(noloco);
+    assertThat(noloco.requireFits(complete, noloco.configure(Map.of()))).isSameAs(noloco);
     AlgorithmSettings ofDiLoCo = TestSettings.of("noloco", 50, 0.7, 0.9);
     assertThatThrownBy(() -> noloco.requireFits(complete, ofDiLoCo))
         .hasMessageContaining("outer-lr is below 0.38");
     assertThatThrownBy(
-            () -> noloco.requireFits(Topologies.parse("ring", 8, SEED), noloco.defaults()))
+            () -> noloco.requireFits(Topologies.parse("ring", 8, SEED), noloco.configure(Map.of())))
         .hasMessageContaining("the complete graph");
   }
 
@@ -65,7 +66,7 @@ class AsyncAlgorithmsTest {
   @Test
   void shouldSayHowSeldomLearnersHearOfEachOther() {
     AlgorithmSpec swift = AlgorithmRegistry.get("swift");
-    assertThat(swift.mixingPeriod(swift.defaults())).isEqualTo(1);
+    assertThat(swift.mixingPeriod(swift.configure(Map.of()))).isEqualTo(1);
     assertThat(
             swift.mixingPeriod(TestSettings.mixedBy(TestSettings.of("swift", 20, 1, 0, 1), "krum")))
         .isEqualTo(20);

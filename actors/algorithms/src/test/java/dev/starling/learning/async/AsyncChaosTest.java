@@ -25,6 +25,7 @@ import dev.starling.topology.Topologies;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -56,7 +57,7 @@ class AsyncChaosTest {
       String name = "seed " + seed + ": " + algorithm + " among " + count + " on " + graph;
       AlgorithmSpec spec = AlgorithmRegistry.get(algorithm);
       double every = spec.setting("every").map(Setting::defaultValue).orElse(1.0);
-      AlgorithmSettings chosen = TestSettings.every(spec.defaults(), Math.min(2, every));
+      AlgorithmSettings chosen = TestSettings.every(spec.configure(Map.of()), Math.min(2, every));
       LearnerSettings settings =
           LearnerSettings.defaults()
               .withUpdates(new UpdateSettings(1, UPDATES, false, UpdatePace.poisson(3)))

@@ -69,7 +69,7 @@ public final class ExchangeProtocol implements GossipProtocol {
     this.model = model;
     this.counters = model.counters();
     this.validator = new FrameValidator(model.versions(), model.parameters());
-    this.outbox = new MessageOutbox(counters);
+    this.outbox = new MessageOutbox(counters, MessageOutbox.CAPACITY);
     this.started =
         new StartedExchange(model, outbox, validator, settings.exchangeTimeoutNs(), incarnation);
     this.answered = new AnsweredExchanges(settings, model, outbox, validator, incarnation);

@@ -17,10 +17,6 @@ public final class MessageOutbox {
   /** Entries for reuse, so that a message allocates nothing. */
   private final ArrayDeque<Entry> spare = new ArrayDeque<>();
 
-  public MessageOutbox(LearnerCounters counters) {
-    this(counters, CAPACITY);
-  }
-
   /**
    * @param limit maximum number of queued messages, at least {@value #CAPACITY}
    */

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class MessageOutboxTest {
   @Test
   void shouldDropOneTypeAndKeepTheOthersInOrder() {
-    MessageOutbox outbox = new MessageOutbox(new LearnerCounters());
+    MessageOutbox outbox = new MessageOutbox(new LearnerCounters(), MessageOutbox.CAPACITY);
     PeerMessage peerMessage = new PeerMessage();
     for (int i = 0; i < MessageOutbox.CAPACITY - 1; i++) {
       outbox.add(PeerMessage.Type.SHARE, 1, i, 0);

@@ -41,7 +41,7 @@ record IdxArray(int[] sizes, byte[] values) {
     try {
       values = in.readNBytes((int) bytes);
     } catch (OutOfMemoryError full) {
-      throw tooLarge(name, bytes, full);
+      throw HeapFullException.of(name, bytes * BYTES_PER_VALUE, full);
     }
     if (values.length < bytes) {
       throw new DataException(
@@ -57,11 +57,7 @@ record IdxArray(int[] sizes, byte[] values) {
 
   /** Returns an out-of-memory error for the data set of which this array is the largest part. */
   HeapFullException tooLarge(String name, OutOfMemoryError full) {
-    return tooLarge(name, values.length, full);
-  }
-
-  private static HeapFullException tooLarge(String name, long values, OutOfMemoryError full) {
-    return HeapFullException.of(name, values * BYTES_PER_VALUE, full);
+    return HeapFullException.of(name, (long) values.length * BYTES_PER_VALUE, full);
   }
 
   /** Returns the number of items, the size of the first dimension. */

@@ -87,7 +87,7 @@ public final class PredictionInputs {
       TextFile head =
           TextFile.of(STANDARD_INPUT, start::head, source.option("encoding")).decodedFor(schema);
       boolean isLibsvm = KindGuess.of(head) == SourceKind.LIBSVM;
-      TextFile all = head.from(start::all);
+      TextFile all = head.from(head.name(), start::all);
       return isLibsvm
           ? new LibsvmRows(all, schema)
           : new TableRows(TableInput.of(head, all), TableOptions.of(source), schema);

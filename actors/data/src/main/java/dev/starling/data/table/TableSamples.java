@@ -3,6 +3,7 @@ package dev.starling.data.table;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.Parallel;
+import dev.starling.data.RowLayout;
 import dev.starling.data.Target;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.preprocessing.SampleBlock;
@@ -50,7 +51,7 @@ record TableSamples(
     int size)
     implements SampleFile {
   TableSamples {
-    TableLimits.requireSamples(table.name(), size, schema);
+    TableLimits.requireSamples(table.name(), size, RowLayout.compact(schema).values());
   }
 
   /** Finds the samples, in one pass. */

@@ -99,14 +99,9 @@ public record TextFile(
   }
 
   /**
-   * Returns a text with the same name and encoding that reads from {@code bytes}, such as the whole
-   * stream after detection on its head.
+   * Returns a text with the same encoding that reads from {@code bytes}, such as the whole stream
+   * after detection on its head.
    */
-  public TextFile from(Opener bytes) {
-    return from(name, bytes);
-  }
-
-  /** Like {@link #from(Opener)}, under another name. */
   public TextFile from(String newName, Opener bytes) {
     return new TextFile(newName, bytes, charset, certain, 0, true);
   }

@@ -14,6 +14,7 @@ import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -53,7 +54,8 @@ class ClockStateTest {
   private static LearnerSettings settings(String algorithm, int updates) {
     return LearnerSettings.defaults()
         .withUpdates(new UpdateSettings(1, updates, false, UpdatePace.poisson(10)))
-        .withGossip(GossipSettings.asynchronous(AlgorithmRegistry.get(algorithm).defaults()));
+        .withGossip(
+            GossipSettings.asynchronous(AlgorithmRegistry.get(algorithm).configure(Map.of())));
   }
 
   private static float[][] models(String algorithm, boolean isInterrupted) {

@@ -45,15 +45,13 @@ final class BenchCatalogue {
   }
 
   private static Benchmark named(String name) {
+    String names = ALL.stream().map(Benchmark::name).collect(Collectors.joining(", "));
     return ALL.stream()
         .filter(benchmark -> benchmark.name().equals(name))
         .findFirst()
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "there is no benchmark \""
-                        + name
-                        + "\"; choose "
-                        + ALL.stream().map(Benchmark::name).collect(Collectors.joining(", "))));
+                    "there is no benchmark \"%s\"; choose %s".formatted(name, names)));
   }
 }

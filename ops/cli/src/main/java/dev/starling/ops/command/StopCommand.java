@@ -158,16 +158,13 @@ public final class StopCommand extends BaseCommand implements Runnable {
   }
 
   private static NodeStatus nodeCalled(String name, ClusterStatus status) {
+    String names = String.join(", ", status.nodes().stream().map(NodeStatus::name).toList());
     return status.nodes().stream()
         .filter(node -> node.name().equals(name) || node.address().equals(name))
         .findFirst()
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "there is no node '"
-                        + name
-                        + "'; the nodes are: "
-                        + String.join(
-                            ", ", status.nodes().stream().map(NodeStatus::name).toList())));
+                    "there is no node '%s'; the nodes are: %s".formatted(name, names)));
   }
 }

@@ -1,8 +1,6 @@
 package dev.starling.data.table.format;
 
-import dev.starling.data.DataSchema;
 import dev.starling.data.HeapFullException;
-import dev.starling.data.RowLayout;
 
 /** Refuses a table that cannot fit the Java heap, before the memory is allocated. Stateless. */
 public final class TableLimits {
@@ -69,12 +67,7 @@ public final class TableLimits {
     return (long) (Math.max(1, (double) expectedRows / rows) * values * Float.BYTES);
   }
 
-  /** Checks the samples of a table, whose categories are compact. */
-  public static void requireSamples(String file, long samples, DataSchema schema) {
-    requireSamples(file, samples, RowLayout.compact(schema).values());
-  }
-
-  /** Checks dense float32 samples. */
+  /** Checks dense float32 samples. A compact category counts as one feature. */
   public static void requireSamples(String file, long samples, int features) {
     HeapFullException.requireArrays(
         samples * (features + 1L) * Float.BYTES,

@@ -1,9 +1,7 @@
 package dev.starling.ops.bench.child;
 
-import org.apache.commons.io.function.Uncheck;
 import dev.starling.ops.bench.comparison.Stopwatch;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -15,6 +13,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.SystemNanoClock;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Baseline for model transfer: one thread with a TCP connection to another JVM. Writes its model,

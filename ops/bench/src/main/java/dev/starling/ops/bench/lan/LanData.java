@@ -5,7 +5,6 @@ import dev.starling.data.DataSet;
 import dev.starling.ops.bench.process.TemporaryFiles;
 import dev.starling.run.RunAssembly;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.FloatBuffer;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Exports the partitions and the held-out samples of Starling's run for {@code lan_torch.py}, so
@@ -37,26 +37,22 @@ final class LanData implements AutoCloseable {
 
   /** Returns the folder with the data of {@code seed}. */
   Path folder(int seed) {
-    return folders.computeIfAbsent(seed, this::export);
+    return folders.computeIfAbsent(seed, key -> Uncheck.get(() -> export(key)));
   }
 
-  private Path export(int seed) {
+  private Path export(int seed) throws IOException {
     RunAssembly run =
         RunAssembly.open(RunConfig.load(Optional.empty(), keysBySeed.apply(seed)).describe());
-    try {
-      Path folder = TemporaryFiles.folder("starling-bench-data");
-      for (int rank = 0; rank < ranks; rank++) {
-        write(
-            folder.resolve("train-" + rank + ".f32"),
-            run.data().train(),
-            run.partitions().rows(rank));
-      }
-      DataSet samples = heldOut.apply(run);
-      write(folder.resolve("held-out.f32"), samples, IntStream.range(0, samples.size()).toArray());
-      return folder;
-    } catch (IOException fault) {
-      throw new UncheckedIOException("cannot export the data for PyTorch: " + fault, fault);
+    Path folder = TemporaryFiles.folder("starling-bench-data");
+    for (int rank = 0; rank < ranks; rank++) {
+      write(
+          folder.resolve("train-" + rank + ".f32"),
+          run.data().train(),
+          run.partitions().rows(rank));
     }
+    DataSet samples = heldOut.apply(run);
+    write(folder.resolve("held-out.f32"), samples, IntStream.range(0, samples.size()).toArray());
+    return folder;
   }
 
   /** Writes little-endian floats: the width of a row, then each row's features and label. */

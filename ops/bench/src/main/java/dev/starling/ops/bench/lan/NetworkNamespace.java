@@ -1,12 +1,12 @@
 package dev.starling.ops.bench.lan;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * An anonymous network namespace, held by a process that exits with this JVM, so that nothing is
@@ -58,16 +58,13 @@ final class NetworkNamespace implements AutoCloseable {
 
   /** Returns the kernel's count of the bytes that a device has sent, with packet headers. */
   long sentBytes(String device) {
-    try {
-      return Files.readAllLines(Path.of("/proc/" + pid() + "/net/dev")).stream()
-          .map(line -> line.strip().split("[: ]+", -1))
-          .filter(fields -> fields[0].equals(device))
-          .mapToLong(fields -> Long.parseLong(fields[SENT_BYTES_FIELD]))
-          .findFirst()
-          .orElseThrow(() -> new IOException("the network namespace has no device " + device));
-    } catch (IOException fault) {
-      throw new UncheckedIOException(fault.getMessage(), fault);
-    }
+    return Uncheck.get(() -> Files.readAllLines(Path.of("/proc/" + pid() + "/net/dev"))).stream()
+        .map(line -> line.strip().split("[: ]+", -1))
+        .filter(fields -> fields[0].equals(device))
+        .mapToLong(fields -> Long.parseLong(fields[SENT_BYTES_FIELD]))
+        .findFirst()
+        .orElseThrow(
+            () -> new IllegalStateException("the network namespace has no device " + device));
   }
 
   @Override

@@ -1,9 +1,9 @@
 package dev.starling.ops.bench.lan;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Slows a process and its descendants to a quarter of their speed, by pausing them for 75 of every
@@ -29,11 +29,7 @@ final class Throttle implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of("bash", "-c", SCRIPT, "throttle"));
     command.add(Long.toString(process.pid()));
     process.descendants().forEach(child -> command.add(Long.toString(child.pid())));
-    try {
-      return new Throttle(new ProcessBuilder(command).start());
-    } catch (IOException fault) {
-      throw new UncheckedIOException("bench lan needs bash: " + fault.getMessage(), fault);
-    }
+    return new Throttle(Uncheck.get(new ProcessBuilder(command)::start));
   }
 
   /** Lets the processes run at full speed again. */

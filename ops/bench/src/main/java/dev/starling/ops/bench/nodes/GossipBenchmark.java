@@ -14,9 +14,8 @@ public final class GossipBenchmark extends Benchmark {
   public GossipBenchmark() {
     super(
         "gossip",
-        "two JVMs over IPC, one learner each, batch "
-            + SteppingCase.BATCH
-            + ", a push of the model per step");
+        "two JVMs over IPC, one learner each, batch %d, a push of the model per step"
+            .formatted(SteppingCase.BATCH));
   }
 
   @Override

@@ -1,12 +1,12 @@
 package dev.starling.ops.bench.nodes;
 
-import org.apache.commons.io.function.Uncheck;
 import dev.starling.platform.LocalPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.List;
+import org.apache.commons.io.function.Uncheck;
 
 /** Two loopback addresses that stand in for two machines. */
 final class PairAddresses {
@@ -30,6 +30,8 @@ final class PairAddresses {
   }
 
   private static int freePort(String host) {
-    return Uncheck.get(() -> LocalPorts.probeUdp(new InetSocketAddress(host, 0)), () -> host + " has no free UDP port");
+    return Uncheck.get(
+        () -> LocalPorts.probeUdp(new InetSocketAddress(host, 0)),
+        () -> host + " has no free UDP port");
   }
 }

@@ -4,8 +4,6 @@ import static dev.starling.ops.bench.simulation.VirtualLearners.BATCH;
 
 import dev.starling.data.DataSet;
 import dev.starling.gossiprate.StalenessLaw;
-import dev.starling.learning.settings.LearnerSettings;
-import dev.starling.learning.settings.VersionSettings;
 import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
@@ -13,10 +11,8 @@ import dev.starling.ops.bench.comparison.Pace;
 import dev.starling.ops.bench.training.GeneratedData;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Scalability benchmark: compares throughput with many learners against few. */
 public final class GrowthBenchmark extends Benchmark {
@@ -29,7 +25,8 @@ public final class GrowthBenchmark extends Benchmark {
   public GrowthBenchmark() {
     super(
         "growth",
-        "scaling with the number of learners, in virtual time on one core: softmax %d-%d, batch %d".formatted(FEATURES, CLASSES, BATCH));
+        "scaling with the number of learners, in virtual time on one core: softmax %d-%d, batch %d"
+            .formatted(FEATURES, CLASSES, BATCH));
   }
 
   @Override
@@ -79,7 +76,9 @@ public final class GrowthBenchmark extends Benchmark {
           // One data set for all learner counts, so that cache locality is the same for all.
           DataSet data = GeneratedData.of(BATCH * most, FEATURES, CLASSES);
           return IntStream.concat(IntStream.of(most), Arrays.stream(sizes, 0, sizes.length - 1))
- .<Contender>mapToObj(n -> new VirtualLearners(n, updateRate, pushRate.applyAsDouble(n), data)).toList();
+              .<Contender>mapToObj(
+                  n -> new VirtualLearners(n, updateRate, pushRate.applyAsDouble(n), data))
+              .toList();
         },
         limit);
   }

@@ -1,6 +1,5 @@
 package dev.starling.ops.bench.simulation;
 
-import java.util.Locale;
 import dev.starling.data.DataSet;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.Learner;
@@ -19,6 +18,7 @@ import dev.starling.sim.VirtualCluster;
 import dev.starling.sim.VirtualOptions;
 import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
+import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
