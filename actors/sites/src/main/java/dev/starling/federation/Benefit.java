@@ -28,16 +28,16 @@ public record Benefit(
   /**
    * Returns the part that may leave a site that releases scores, in a run without DP-SGD.
    *
+   * @param minRows from {@link SiteReport#minRows}
    * @return empty if nothing may
    */
-  public Optional<Benefit> released(SitePolicy policy) {
-    int minCount = policy.minCount();
-    Benefit shown = policy.releasesVerdict() && verdict.rows() >= minCount ? this : NONE;
+  public Optional<Benefit> released(SitePolicy policy, int minRows) {
+    Benefit shown = policy.releasesVerdict() && verdict.rows() >= minRows ? this : NONE;
     shown =
         shown
             .with()
-            .start(policy.releasesEvaluation() ? start.ofAtLeast(minCount) : TestScore.NONE)
-            .personal(shown.personal.ofAtLeast(minCount))
+            .start(policy.releasesEvaluation() ? start.ofAtLeast(minRows) : TestScore.NONE)
+            .personal(shown.personal.ofAtLeast(minRows))
             .build();
     return Optional.of(shown).filter(any -> any.start.rows() > 0 || any.verdict.isPresent());
   }

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
  * AUC over all their rows without any row's score. The {@value #BINS} bins are equally wide in the
  * logit, from −8 to 8, so that they also separate the small probabilities of a rare class.
  *
- * <p>A site at which a class has fewer than {@code min-count} test rows releases no histogram, so
+ * <p>A site at which a class has too few test rows for {@code min-count} releases no histogram, so
  * the AUC over all sites leaves it out.
  *
  * @param negatives rows of class 0 per bin; empty if there is no histogram

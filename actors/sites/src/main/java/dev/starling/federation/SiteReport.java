@@ -16,6 +16,7 @@ import java.util.List;
  *     the report is of Starling 0.4. A small model can be found from its hash by search, so {@link
  *     #released} and {@link #underPrivacy} remove the hash
  * @param benefit one, if the site has a final model; those two methods remove it too
+ * @param repeats as in {@link dev.starling.data.schema.RowGroups}; they never leave the site
  */
 @RecordBuilder
 public record SiteReport(
@@ -28,7 +29,8 @@ public record SiteReport(
     String note,
     PrivacySpent privacy,
     @AddedKey String modelSha256,
-    @AddedKey List<Benefit> benefit)
+    @AddedKey List<Benefit> benefit,
+    @AddedKey List<Integer> repeats)
     implements SiteReportBuilder.With {
 
   /** Creates the report of a run without differential privacy. */
@@ -50,6 +52,7 @@ public record SiteReport(
         note,
         PrivacySpent.NONE,
         "",
+        List.of(),
         List.of());
   }
 
@@ -60,56 +63,38 @@ public record SiteReport(
    * @param releasesWarnings whether the notice of a changed table may leave
    */
   public SiteReport underPrivacy(boolean releasesWarnings) {
-    return new SiteReport(
-        site,
-        trainRows,
-        steps,
-        together,
-        TestScore.NONE,
-        isDataChanged && releasesWarnings,
-        note,
-        privacy,
-        "",
-        List.of());
+    return with()
+        .alone(TestScore.NONE)
+        .isDataChanged(isDataChanged && releasesWarnings)
+        .modelSha256("")
+        .benefit(List.of())
+        .build();
+  }
+
+  /** Returns the least number of scored rows that always belong to {@code minCount} persons. */
+  public int minRows(int minCount) {
+    return minCount + repeats.stream().limit(Math.max(0, minCount - 1)).mapToInt(n -> n).sum();
   }
 
   /**
    * Returns the part of the report that may leave the site.
    *
    * @param statedRows the number of training rows that the site states; 0 for none
-   * @param minCount least rows behind a score
+   * @param minCount least persons behind a score
    */
   public SiteReport released(int statedRows, boolean releasesScores, int minCount) {
-    if (!releasesScores) {
-      return new SiteReport(
-          site,
-          statedRows,
-          steps,
-          TestScore.NONE,
-          TestScore.NONE,
-          isDataChanged,
-          "scores withheld",
-          privacy,
-          "",
-          List.of());
-    }
-    TestScore shown = together.ofAtLeast(minCount);
+    int minRows = minRows(minCount);
+    TestScore shown = releasesScores ? together.ofAtLeast(minRows) : TestScore.NONE;
     String reason = note;
-    if (shown.rows() < together.rows()) {
-      reason = "scores withheld: fewer than " + minCount + " test rows";
+    if (!releasesScores) {
+      reason = "scores withheld";
+    } else if (shown.rows() < together.rows()) {
+      reason = "scores withheld: fewer than " + minCount + " test rows of different persons";
     } else if (shown.histogram().rows() < together.histogram().rows()) {
-      reason = "AUC withheld: a class has fewer than " + minCount + " test rows";
+      reason = "AUC withheld: a class has too few test rows for min-count " + minCount;
     }
-    return new SiteReport(
-        site,
-        statedRows,
-        steps,
-        shown,
-        alone.ofAtLeast(minCount),
-        isDataChanged,
-        reason,
-        privacy,
-        "",
-        List.of());
+    TestScore baseline = releasesScores ? alone.ofAtLeast(minRows) : TestScore.NONE;
+    return new SiteReport(site, statedRows, steps, shown, baseline, isDataChanged, reason)
+        .withPrivacy(privacy);
   }
 }

@@ -12,6 +12,7 @@ import dev.starling.data.sample.RowCopies;
 import dev.starling.data.sample.Screening;
 import dev.starling.data.sample.SplitWarnings;
 import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.model.Evaluator;
 import dev.starling.model.ModelTraits;
 import dev.starling.policy.SitePolicy;
 import dev.starling.privacy.DpSgdPlan;
@@ -31,10 +32,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.inference.TTest;
 
 /**
  * One site's share of a run: builds its learner, and evaluates models on its test rows. The learner
@@ -258,13 +261,14 @@ public final class SiteTraining {
       boolean isDataChanged) {
     SiteReport report =
         new SiteReport(
-            site,
-            parts.length - holdOut.rows(),
-            stepsMade,
-            TestScore.NONE,
-            TestScore.NONE,
-            isDataChanged,
-            "no test.csv");
+                site,
+                parts.length - holdOut.rows(),
+                stepsMade,
+                TestScore.NONE,
+                TestScore.NONE,
+                isDataChanged,
+                "no test.csv")
+            .withRepeats(holdOut.asRead().groups().repeats());
     if (test.isEmpty()) {
       return report.withBenefit(List.of(Benefit.NONE));
     }
@@ -339,15 +343,48 @@ public final class SiteTraining {
         : named;
   }
 
+  /**
+   * Returns whether the validation rows can judge a start model. It may have trained on them, which
+   * shows as a clearly lower loss than on the test rows, by Student's t-test. Welch's would often
+   * err, since few persons tend to lack the large losses.
+   */
+  public boolean canJudge(float[] start) {
+    int[] unseen = test.isPresent() ? unseenTestRows() : new int[0];
+    if (unseen.length == 0 || !isValidated) {
+      return false;
+    }
+    int[] persons = personsIn(TEST);
+    double[] fresh =
+        lossByPerson(start, test.orElseThrow().subset(unseen), row -> persons[unseen[row]]);
+    int[] heldOut = personsIn(VALIDATION);
+    double[] known = lossByPerson(start, split.validation(), row -> heldOut[row]);
+    return Math.min(fresh.length, known.length) > 1 && new TTest().homoscedasticT(fresh, known) < 2;
+  }
+
+  private double[] lossByPerson(float[] theta, DataSet rows, Function<Integer, Integer> person) {
+    double[] losses = Evaluator.lossesOf(model.spec(), theta, rows);
+    return IntStream.range(0, losses.length)
+        .boxed()
+        .collect(Collectors.groupingBy(person, Collectors.averagingDouble(row -> losses[row])))
+        .values()
+        .stream()
+        .mapToDouble(mean -> mean)
+        .toArray();
+  }
+
   /** Leaves out the persons who also have training rows, and copies of training rows. */
-  private Verdict verdictOnTestRows(float[] theta, float[] alone) {
+  private int[] unseenTestRows() {
     Set<Integer> trained = IntStream.of(personsIn(TRAIN)).boxed().collect(Collectors.toSet());
     int[] persons = personsIn(TEST);
     BitSet seen = RowCopies.ofTrainingRows(test.orElseThrow(), holdOut.asRead().train());
-    int[] unseen =
-        IntStream.range(0, persons.length)
-            .filter(row -> !seen.get(row) && !trained.contains(persons[row]))
-            .toArray();
+    return IntStream.range(0, persons.length)
+        .filter(row -> !seen.get(row) && !trained.contains(persons[row]))
+        .toArray();
+  }
+
+  private Verdict verdictOnTestRows(float[] theta, float[] alone) {
+    int[] persons = personsIn(TEST);
+    int[] unseen = unseenTestRows();
     if (unseen.length == 0) {
       return Verdict.NONE;
     }

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param dataHash of the tables when they were read
  * @param splitSeed has drawn the validation rows
  * @param releasesLosses whether the site has validation rows, and may tell its losses on them
+ * @param judgesStart whether that includes the loss of the start model
  */
 record AdmittedRun(
     String submitter,
@@ -44,7 +45,8 @@ record AdmittedRun(
     SiteFindings findings,
     String dataHash,
     long splitSeed,
-    boolean releasesLosses) {
+    boolean releasesLosses,
+    boolean judgesStart) {
   /** Checks a request against the policy, and reads the tables. Blocks. */
   static AdmittedRun of(
       Site site, String submitter, SiteRequest request, long splitSeed, int reading) {
@@ -101,7 +103,10 @@ record AdmittedRun(
         training.findings(),
         dataHash,
         splitSeed,
-        releasesLosses && training.isValidated());
+        releasesLosses && training.isValidated(),
+        policy.releasesEvaluation()
+            && request.start().length > 0
+            && training.canJudge(request.start()));
   }
 
   /** Records the site's consent. */

@@ -32,6 +32,9 @@ public final class PooledValidation {
 
   private static final int NO_MARK = -1;
 
+  /** The first steps can undo a start model, so its marks double from here at the latest. */
+  private static final int FIRST_WARM_STEPS = 16;
+
   /**
    * A site's losses and decisions, as sent to its peers.
    *
@@ -86,6 +89,7 @@ public final class PooledValidation {
 
   private final RunDescription run;
   private final int quorum;
+  private final boolean isWarm;
   private final ValidationSpacing spacing;
   private final PlateauRule plateau;
   private final List<Long> markUpdates = new ArrayList<>();
@@ -93,11 +97,14 @@ public final class PooledValidation {
   private State own;
 
   /**
+   * @param isWarm whether a start model can be the best; it has the first mark
    * @param own from before a restart, like {@code snapshots}
    */
-  PooledValidation(RunDescription run, int quorum, State own, List<Snapshot> snapshots) {
+  PooledValidation(
+      RunDescription run, int quorum, boolean isWarm, State own, List<Snapshot> snapshots) {
     this.run = run;
     this.quorum = quorum;
+    this.isWarm = isWarm;
     this.own = own;
     this.snapshots = new ArrayList<>(snapshots);
     double rows = run.data().placement().meanSamples() * run.data().placement().shares().size();
@@ -195,16 +202,20 @@ public final class PooledValidation {
         return;
       }
       List<State> sites = stillValidating(with(peers), mark);
-      double loss = pooledLoss(sites, mark);
-      boolean isBest =
-          with(awaited).stream().filter(site -> site.hasModelAt(mark)).count() >= quorum
-              && (own.bestMark == NO_MARK || !(pooledLoss(sites, own.bestMark) <= loss));
+      int best = own.bestMark;
+      // The start model competes at every mark, because its own passes before the peers are heard.
+      for (int each : List.of(mark, isWarm ? 0 : mark)) {
+        if (with(awaited).stream().filter(site -> site.hasModelAt(each)).count() >= quorum
+            && (best == NO_MARK || !(pooledLoss(sites, best) <= pooledLoss(sites, each)))) {
+          best = each;
+        }
+      }
       Anneal anneal = own.anneal;
       List<ValidationPoint> curve = points(sites, mark + 1);
       if (run.endsOnPlateau() && !anneal.isPresent() && !curve.isEmpty()) {
         anneal = plateau.annealAfter(curve, meanUpdates);
       }
-      decide(mark + 1, isBest ? mark : own.bestMark, anneal);
+      decide(mark + 1, best, anneal);
     }
   }
 
@@ -267,7 +278,7 @@ public final class PooledValidation {
     int first = sites.stream().flatMapToInt(State::marksWithLoss).min().orElse(marks);
     return IntStream.range(first, marks)
         .mapToObj(mark -> new ValidationPoint(updatesAt(mark), pooledLoss(sites, mark)))
-        .filter(ValidationPoint::isPresent)
+        .filter(point -> point.isPresent() && (point.updates() > 0 || own.bestMark == 0))
         .toList();
   }
 
@@ -295,14 +306,18 @@ public final class PooledValidation {
 
   private void dropSnapshots() {
     int oldestOpen = Math.max(own.pooledMarks, own.losses.length - MAX_SNAPSHOTS);
-    snapshots.removeIf(snapshot -> snapshot.mark != own.bestMark && snapshot.mark < oldestOpen);
+    snapshots.removeIf(
+        each -> each.mark != own.bestMark && each.mark < oldestOpen && !(isWarm && each.mark == 0));
   }
 
   private long scheduledUpdates(int mark) {
     int stepsPerUpdate = run.steps().perUpdate();
     while (markUpdates.size() <= mark) {
       long last = markUpdates.isEmpty() ? 0 : markUpdates.get(markUpdates.size() - 1);
-      markUpdates.add(last + Math.max(1, spacing.gapAfter(last * stepsPerUpdate) / stepsPerUpdate));
+      long steps = last * stepsPerUpdate;
+      long maxGap = isWarm ? Math.max(FIRST_WARM_STEPS, steps) : Long.MAX_VALUE;
+      long gap = Math.max(1, Math.min(maxGap, spacing.gapAfter(steps)) / stepsPerUpdate);
+      markUpdates.add(isWarm && markUpdates.isEmpty() ? 0 : last + gap);
     }
     return markUpdates.get(mark);
   }

@@ -187,6 +187,7 @@ final class SiteAnswers {
     String note = data.test().isPresent() ? "" : "no test.csv";
     SiteReport report =
         new SiteReport(site.name(), 0, 0, score, TestScore.NONE, false, note)
+            .withRepeats(data.groups().repeats())
             .released(0, true, site.policy().minCount())
             .withModelSha256(SiteRequest.digest(request.start()));
     if (report.together().rows() > 0) {
@@ -254,15 +255,19 @@ final class SiteAnswers {
     boolean releasesScores =
         mean.isReleased()
             && own.steps() >= policy.minSteps()
+            && (policy.releasesEvaluation() || !Arrays.equals(mean.theta(), request.start()))
             && policy.releases(Release.SCORES, isPrivate);
     SiteReport report =
         (isPrivate ? own.underPrivacy(policy.releases(Release.WARNINGS, true)) : own)
             .released(privacy.statedRowsSoFar(own.trainRows()), releasesScores, policy.minCount())
             .withModelSha256(mean.isReleased() ? own.modelSha256() : "");
     if (releasesScores && !isPrivate) {
+      int minRows = own.minRows(policy.minCount());
       report =
           report.withBenefit(
-              own.benefit().stream().flatMap(each -> each.released(policy).stream()).toList());
+              own.benefit().stream()
+                  .flatMap(each -> each.released(policy, minRows).stream())
+                  .toList());
     }
     for (Benefit benefit : report.benefit()) {
       if (benefit.start().rows() > 0) {

@@ -48,6 +48,10 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
   private final SiteExchange exchange;
 
   private final boolean releasesLosses;
+
+  /** The start model if it competes; else null. */
+  private final float[] start;
+
   private final NodeControl control;
   private final NodeMeasurements measured = new NodeMeasurements();
   private final SiteProgress before;
@@ -90,6 +94,7 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
     host.take(learner);
     host.validateOn(assembly, workspace);
     releasesLosses = admitted.releasesLosses();
+    start = releasesLosses && admitted.judgesStart() ? admitted.request().start() : null;
     slices = new SiteSlices(site, peers, assembly.origins(), measured);
     pushes = new SitePushes(site, run.id(), peers, host, slices, measured);
     exchange =
@@ -200,7 +205,9 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
 
   private Optional<PooledValidation.Measurement> measure() {
     // A snapshot may become the final model, so it needs the policy's steps itself.
-    if (!learner.state().isActive() || progress().steps() < site.policy().minSteps()) {
+    boolean isStart = meanUpdates == 0 && Arrays.equals(start, theta());
+    if (!learner.state().isActive()
+        || (!isStart && progress().steps() < site.policy().minSteps())) {
       return Optional.empty();
     }
     return Optional.of(

@@ -131,6 +131,7 @@ final class SiteRun implements AutoCloseable {
             ? new PooledValidation(
                 run,
                 request.quorum(),
+                request.start().length > 0 && run.limits().keepsBest(),
                 saved.marks().stream().findFirst().orElse(PooledValidation.State.INITIAL),
                 saved.snapshots())
             : null;
@@ -327,6 +328,9 @@ final class SiteRun implements AutoCloseable {
     Optional<SiteProgress> ahead = peers.aheadOf(elapsedNs);
     if (learner == null || ahead.isPresent()) {
       startLearner(ahead);
+      if (pooled != null) {
+        validate();
+      }
     }
     long dueNs = learner.poll(elapsedNs);
     progressedNs = nowNs;

@@ -50,6 +50,7 @@ class SiteHoldOutTest {
     RowGroups groups =
         new RowGroups(
             IntStream.range(0, train.size()).toArray(),
+            List.of(),
             IntStream.range(0, all).toArray(),
             Optional.empty());
     return new SiteData(train, test, List.of(), List.of(), groups);

@@ -6,6 +6,7 @@ import dev.starling.data.preprocessing.TableHistograms;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SiteStatistics;
 import dev.starling.federation.PooledCurve;
+import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteRequest;
 import dev.starling.measure.ValidationPoint;
 import java.io.IOException;
@@ -16,12 +17,14 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sites whose tables have six visits of each of 60 patients, in virtual time. */
@@ -191,6 +194,76 @@ class PersonsAtSitesTest {
 
     assertThat(late.disk.audited("event", "refused").toString()).contains("may identify persons");
     assertThat(late.hasEntered()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, false, false", "5, true, false", "60, true, true"})
+  void shouldCountPersonsBehindScoresBinsAndVerdicts(
+      int patients, boolean hasScores, boolean hasBins) throws IOException {
+    add("d", "release { verdict = true, evaluation = true }");
+    Path test = tables.resolve("d/test.csv");
+    Files.write(test, Files.readAllLines(test).subList(0, 1 + patients * VISITS));
+    submit("");
+    federation.finish(120);
+
+    SiteReport report = submitter.outcomes.get("d").report();
+    assertThat(report.together().rows() > 0).isEqualTo(hasScores);
+    assertThat(report.benefit().isEmpty()).isNotEqualTo(hasScores);
+    assertThat(report.together().histogram().rows() > 0).isEqualTo(hasBins);
+    assertThat(Arrays.stream(report.together().histogram().positives()))
+        .allMatch(rows -> rows == 0 || rows > 4 * VISITS);
+    assertThat(answers).doesNotContain("repeats");
+  }
+
+  @Test
+  void shouldRefuseToHoldOutByAConstantColumnAlsoWithoutValidation() throws IOException {
+    submit("");
+    federation.finish(120);
+    Path table = tables.resolve("a/train.csv");
+    Files.writeString(table, Files.readString(table).replaceAll(",w\\d", ",w"));
+    submitter.settings.put("data.holdout-by", "ward");
+    SiteRequest next = submitter.request.withRunId("next").withSettings(submitter.settings);
+
+    assertThat(refusal(next.declaring(MemoryDisk.SCHEMA)))
+        .contains("--holdout-by needs at least 2 values");
+  }
+
+  /** The rate is so large that every trained model is worse than the start model. */
+  @ParameterizedTest
+  @CsvSource({"true, false, true", "false, false, false", "true, true, false"})
+  void shouldKeepABetterStartModelIfTheSitesMayAndCanJudgeIt(
+      boolean evaluates, boolean fitsOnlyTheTable, boolean isKept) throws IOException {
+    submitter.declaresSchema = true;
+    submitter.startModel = new float[] {1, 0, 0};
+    submitter.settings.putAll(
+        Map.of(
+            "run.updates",
+            "100",
+            "clock.update-rate",
+            "100",
+            "steps.size",
+            "300",
+            "steps.schedule",
+            "constant"));
+    for (String name : List.of("a", "b", "c", "d")) {
+      add(name, "release.evaluation = " + (evaluates && !name.equals("d")));
+      Path test = tables.resolve(name + "/test.csv");
+      String rows = Files.readString(tables.resolve(name + "/train.csv"));
+      // Other patients, with the same ages and either the same or the opposite outcomes.
+      rows = rows.replace("train", "test").replaceAll("\\.\\d+,(yes|no)", ".5,$1");
+      Files.writeString(
+          test,
+          fitsOnlyTheTable
+              ? rows.replace(",yes", ",y").replace(",no", ",yes").replace(",y\n", ",no\n")
+              : rows);
+    }
+    assertThat(submitter.submit()).isTrue();
+    federation.finish(120);
+
+    assertThat(Arrays.equals(submitter.means().get(0).theta(), submitter.startModel))
+        .as("%s", submitter.outcomes.get("a").curve())
+        .isEqualTo(isKept);
+    assertThat(submitter.outcomes.get("d").report().together().rows() == 0).isEqualTo(isKept);
   }
 
   /** A constant, large rate makes the last model a poor one. */

@@ -113,9 +113,12 @@ final class SiteMonitor {
             || federation.submitter.settings.containsKey("run.patience"),
         "tells marks in a run that keeps no best model");
     for (PooledValidation.State marks : state.marks()) {
+      boolean mayOfferStart =
+          federation.submitter.startModel.length > 0 && site.policy.releasesEvaluation();
       require(
           state.progress().steps() >= site.policy.minSteps()
-              || IntStream.range(0, marks.losses().length).noneMatch(marks::hasModelAt),
+              || IntStream.range(mayOfferStart ? 1 : 0, marks.losses().length)
+                  .noneMatch(marks::hasModelAt),
           "offers a model of too few steps as the best");
     }
     if (hasLosses(state)) {

@@ -90,7 +90,7 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
       // Statistics over the rows that have a target would differ between two targets, and their
       // difference would be the rows that lack one of them.
       List<ColumnValues> values = new ArrayList<>(ColumnValues.read(table, columns, true));
-      String persons = table.personColumn(rules.isListed());
+      String persons = table.countedColumn(rules.isListed(), rules.isFeature());
       MinCount minCount =
           new MinCount(RowCopies.numbered(table.codes(persons, new BitSet())), rules.minCount());
       List<String> withheld =
@@ -123,8 +123,8 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
   /** Returns the number of persons in the training table, or else of rows. It stays at the site. */
   public int persons(SiteColumns columns) {
     try (MappedTable table = reading("train", trainFile, () -> open(columns::isRead))) {
-      return RowCopies.count(
-          RowCopies.numbered(table.codes(table.personColumn(columns.isListed()), new BitSet())));
+      String persons = table.countedColumn(columns.isListed(), columns.isFeature());
+      return RowCopies.count(RowCopies.numbered(table.codes(persons, new BitSet())));
     }
   }
 

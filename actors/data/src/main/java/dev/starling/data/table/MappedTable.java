@@ -179,6 +179,32 @@ public final class MappedTable implements AutoCloseable {
         .orElse("");
   }
 
+  /**
+   * Returns the column whose values {@code min-count} counts: that of the persons, or else a
+   * candidate with many repeating texts, which may be their names; "" if there is none.
+   */
+  public String countedColumn(Predicate<String> isCategory, Predicate<String> isCandidate) {
+    String persons = personColumn(isCategory);
+    return !persons.isEmpty()
+        ? persons
+        : names().stream()
+            .filter(isCandidate.and(isCategory.negate()))
+            .filter(this::mayBeNames)
+            .findFirst()
+            .orElse("");
+  }
+
+  private boolean mayBeNames(String name) {
+    int position = format.names().indexOf(name);
+    if (isEmpty(position)
+        || survey.column(position).holdsNumbers()
+        || !survey.column(position).times().isGivenUp()) {
+      return false;
+    }
+    int[] groups = RowCopies.numbered(codes(name, new BitSet()));
+    return RelatedRows.areMany("", groups) && RelatedRows.repeat(groups);
+  }
+
   /** Returns a code per row that is equal for equal cells, and unique for a missing one. */
   public long[] codes(String column, BitSet dropped) {
     int size = Math.toIntExact(survey.column(0).rows()) - dropped.cardinality();

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +86,21 @@ class SiteIdentifiersTest {
 
     assertThat(released.get(0).categories()).containsOnlyKeys("clerk");
     assertThat(released.get(1).mean()).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"p%d, false, 100", "p%d, true, 600", "%d.5, false, 600", "19%02d-01-01, false, 600"})
+  void shouldCountAnUnlistedColumnOfRepeatingTextsAsPersons(
+      String cell, boolean isListed, int persons) throws IOException {
+    SiteTables site =
+        site("pseudonym,job", row -> cell.formatted(row / 6) + (row < 24 ? ",pilot" : ",clerk"));
+    SiteColumns columns = isListed ? LISTED : UNLISTED;
+    SiteStatistics released = statistics(site, columns);
+    AgreedSchema schema = SchemaMerge.merge(Map.of("a", released, "b", released), "").schema();
+
+    assertThat(released.toJson().contains("pilot")).isEqualTo(persons == ROWS);
+    assertThat(Arrays.stream(site.read(schema, columns).groups().persons()).distinct())
+        .hasSize(persons);
   }
 
   @Test

@@ -97,7 +97,7 @@ public record LossCurves(
             .toList();
     Point best =
         points.stream()
-            .filter(point -> curve.bestUpdates() > 0 && point.updates() == curve.bestUpdates())
+            .filter(point -> point.updates() == curve.bestUpdates())
             .findFirst()
             .orElse(null);
     Saved saved = hasMean ? Saved.MEAN_OF_SITES : Saved.NO_MEAN_OF_SITES;

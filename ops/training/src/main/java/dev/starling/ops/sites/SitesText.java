@@ -70,6 +70,9 @@ final class SitesText {
 
   /** Returns the line about the plateau and the best model. */
   static String ending(PooledCurve curve) {
+    if (curve.points().stream().anyMatch(point -> point.updates() == 0)) {
+      return "no model had a lower validation loss than the start model, which is kept";
+    }
     String plateau =
         curve.anneal().isPresent()
             ? String.format(

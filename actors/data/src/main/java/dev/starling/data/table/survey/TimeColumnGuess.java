@@ -53,7 +53,7 @@ public final class TimeColumnGuess {
     isGivenUp = cells - times > Math.max(MAX_OTHERS, times);
   }
 
-  boolean isGivenUp() {
+  public boolean isGivenUp() {
     return isGivenUp;
   }
 
