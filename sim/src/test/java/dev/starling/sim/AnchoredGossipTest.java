@@ -99,17 +99,24 @@ class AnchoredGossipTest {
 
   @Test
   void shouldLearnOnTwoMachinesThatRunAlternately() {
-    assertLearnsAlternately("run.learners=2 virtual.bursts=[0.5,0.5]");
+    // The default lead of two learners also bounds their updates without a push, which would hide
+    // the lack of the drift limit.
+    assertLearnsAlternately("run.learners=2 virtual.bursts=[0.5,0.5]", " clock.lead=8");
+  }
+
+  private static void assertLearnsAlternately(String machines) {
+    assertLearnsAlternately(machines, "");
   }
 
   /** Plain gossip can be a little better here, as docs/algorithms.md states. */
-  private static void assertLearnsAlternately(String machines) {
+  private static void assertLearnsAlternately(String machines, String withoutDriftLimit) {
     String keys = "run.seed=1 measuring.evaluation=1h " + machines;
     double plain = worstAccuracy(keys + " algorithm.name=gossip");
     assertThat(worstAccuracy(keys)).isGreaterThan(plain - 0.05);
     String pushes = keys + " gossip.between-machines=push";
     assertThat(worstAccuracy(pushes)).isGreaterThan(plain - 0.05);
-    assertThat(worstAccuracy(pushes + " algorithm.max-drift=0")).isLessThan(plain - 0.1);
+    assertThat(worstAccuracy(pushes + " algorithm.max-drift=0" + withoutDriftLimit))
+        .isLessThan(plain - 0.1);
   }
 
   /** With a low rate, all steps point the same way, and the drift is large but harmless. */

@@ -37,10 +37,13 @@ class LocalParentTest {
   }
 
   @Test
-  void shouldOverrideOnlyKeysThatAkkaHasAndLeaveFailureDetectionAlone() {
+  void shouldOverrideOnlyKeysThatAkkaHasAndNeverSuspectANodeSooner() {
     Config known = ConfigFactory.defaultReference();
+    Config overrides = parent.adapt(NODE, LocalParent.Entry.FORM).overrides();
+    String pause = "akka.cluster.failure-detector.acceptable-heartbeat-pause";
 
-    assertThat(parent.adapt(NODE, LocalParent.Entry.FORM).overrides().entrySet())
+    assertThat(overrides.getDuration(pause)).isGreaterThan(known.getDuration(pause));
+    assertThat(overrides.withoutPath(pause).entrySet())
         .extracting(entry -> entry.getKey())
         .isNotEmpty()
         .allMatch(known::hasPath)
