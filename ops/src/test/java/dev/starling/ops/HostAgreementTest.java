@@ -82,7 +82,8 @@ class HostAgreementTest {
           Rule.present("(updates.slowest|staleness.stalest).(learner|cause)|s.*estLearner"),
           // Only the order of mixing differs. 0.02 is 7 of the 359 test samples.
           Rule.within(
-              "accuracy.(min|median|mean|max)|classes.balancedAccuracy|fit.(training|test)(D2)?", 0.02),
+              "accuracy.(min|median|mean|max)|classes.balancedAccuracy|fit.(training|test)(D2)?",
+              0.02),
           Rule.within("bounds.(centralised|isolated.*)", 0.02),
           Rule.within("metrics.(rocAuc|prAuc|f1)", 0.02),
           Rule.factor("loss.*|metrics.logLoss", 1.1, 0),

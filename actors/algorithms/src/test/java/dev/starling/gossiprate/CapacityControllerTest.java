@@ -42,6 +42,22 @@ class CapacityControllerTest {
     assertThat(rateAfterLags(50)).isEqualTo(1);
   }
 
+  @Test
+  void shouldReturnToTheLawWhenTheDelayTurnsOutToBeAFullLink() {
+    CapacityController loop =
+        controller(
+            new CapacitySettings.Law(1, true, CapacitySettings.Law.DEFAULT_GAIN), "complete", ALL);
+    for (int push = 0; push < 16; push++) {
+      loop.onLag(0.5, true);
+      loop.onMixed(2, 0, 0);
+    }
+    assertThat(loop.rate(1, 2)).isGreaterThan(4);
+    for (int push = 0; push < 500; push++) {
+      loop.onQueued();
+    }
+    assertThat(loop.rate(1, 2)).isCloseTo(1, within(1e-3));
+  }
+
   private double rateAfterLags(double lag) {
     CapacityController loop =
         controller(

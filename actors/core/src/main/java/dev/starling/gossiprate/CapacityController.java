@@ -69,6 +69,9 @@ public interface CapacityController {
    */
   default void onLag(double updates, boolean isDelayed) {}
 
+  /** Replaces {@link #onLag} under back-pressure, where a push spends its flight in queues. */
+  default void onQueued() {}
+
   /** Returns the integral term, piggybacked on each push and averaged like the model; 0 if none. */
   default double integral() {
     return 0;

@@ -108,6 +108,18 @@ public final class StalenessTargetCapacity implements CapacityController {
     }
   }
 
+  /**
+   * Takes back what the high first gain has added to I, and the estimate of D. A link that was
+   * filling looked like latency, but more pushes only keep its queues full.
+   */
+  @Override
+  public void onQueued() {
+    if (delayed > 0) {
+      lag *= 1 - LAG_SMOOTHING;
+      integral -= LAG_SMOOTHING * Math.max(0, integral);
+    }
+  }
+
   /** Returns the mean of S to hold. */
   private double setpoint() {
     return Math.max(target - lag, Math.min(target, (floorPerLag - 1) * lag));

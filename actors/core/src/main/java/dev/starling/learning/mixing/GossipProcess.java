@@ -137,7 +137,11 @@ public final class GossipProcess {
 
   /** See {@link CapacityController#onLag}. */
   void onLag(double updates, boolean isDelayed) {
-    capacity.onLag(updates / plan.updateLength(), isDelayed);
+    if (clamp.isHolding()) {
+      capacity.onQueued();
+    } else {
+      capacity.onLag(updates / plan.updateLength(), isDelayed);
+    }
   }
 
   /** Records that a push was sent completely, {@code tookNs} after it was requested. */
