@@ -7,7 +7,7 @@ import java.util.List;
 /** The model that a site keeps for itself after a run. It never leaves the site. */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record PersonalModel(Kind kind, float[] theta) {
-  /** Of a two-sided interval, whose lower end is a one-sided test at 5 %. */
+  /** Level of a two-sided interval, whose lower end is a one-sided test at 5 %. */
   private static final double CONFIDENCE = 0.9;
 
   /** The candidates. */

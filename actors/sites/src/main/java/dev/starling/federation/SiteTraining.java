@@ -344,11 +344,11 @@ public final class SiteTraining {
   }
 
   /**
-   * Returns whether the validation rows can judge a start model. It may have trained on them, which
-   * shows as a clearly lower loss than on the test rows, by Student's t-test. Welch's would often
-   * err, since few persons tend to lack the large losses.
+   * Returns whether the validation rows can score a start model fairly. It may have trained on
+   * them, which shows as a clearly lower loss than on the test rows, by Student's t-test. Welch's
+   * would often err, since few persons tend to lack the large losses.
    */
-  public boolean canJudge(float[] start) {
+  public boolean canValidate(float[] start) {
     int[] unseen = test.isPresent() ? unseenTestRows() : new int[0];
     if (unseen.length == 0 || !isValidated) {
       return false;

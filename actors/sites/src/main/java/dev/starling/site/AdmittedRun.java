@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param dataHash of the tables when they were read
  * @param splitSeed has drawn the validation rows
  * @param releasesLosses whether the site has validation rows, and may tell its losses on them
- * @param judgesStart whether that includes the loss of the start model
+ * @param validatesStart whether that includes the loss of the start model
  */
 record AdmittedRun(
     String submitter,
@@ -46,7 +46,7 @@ record AdmittedRun(
     String dataHash,
     long splitSeed,
     boolean releasesLosses,
-    boolean judgesStart) {
+    boolean validatesStart) {
   /** Checks a request against the policy, and reads the tables. Blocks. */
   static AdmittedRun of(
       Site site, String submitter, SiteRequest request, long splitSeed, int reading) {
@@ -106,7 +106,7 @@ record AdmittedRun(
         releasesLosses && training.isValidated(),
         policy.releasesEvaluation()
             && request.start().length > 0
-            && training.canJudge(request.start()));
+            && training.canValidate(request.start()));
   }
 
   /** Records the site's consent. */

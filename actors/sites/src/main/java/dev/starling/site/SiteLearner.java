@@ -94,7 +94,7 @@ final class SiteLearner implements LearnerEffects, AutoCloseable {
     host.take(learner);
     host.validateOn(assembly, workspace);
     releasesLosses = admitted.releasesLosses();
-    start = releasesLosses && admitted.judgesStart() ? admitted.request().start() : null;
+    start = releasesLosses && admitted.validatesStart() ? admitted.request().start() : null;
     slices = new SiteSlices(site, peers, assembly.origins(), measured);
     pushes = new SitePushes(site, run.id(), peers, host, slices, measured);
     exchange =
