@@ -138,7 +138,7 @@ from starling_worker.model import Session
 session, (code, data) = Session(None), sys.argv[1:]
 session.build(chr(0).join([code, "lambda", "loss=lambda_", "2", "0"]).encode())
 session.open_dataset(data.encode())
-session._targets = torch.arange(3.0)
+session._batch = lambda rows: (None, torch.arange(3.0))
 try:
     print(session._loss(torch.arange(3.0, requires_grad=True).view(3, 1), 3, False).item())
 except ValueError as error:

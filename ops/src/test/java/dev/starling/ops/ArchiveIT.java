@@ -69,7 +69,8 @@ class ArchiveIT {
         .hasSize(4)
         .allSatisfy(
             line -> {
-              String[] cells = line.split(",", -1);
+              // A quoted cell, such as the latency, may hold commas.
+              String[] cells = line.replaceAll("\"[^\"]*\"", "").split(",", -1);
               double target = Double.parseDouble(cells[header.indexOf("gossip_staleness_target")]);
               assertThat(Double.parseDouble(cells[header.indexOf("mean")]))
                   .isCloseTo(target, withinPercentage(10));
