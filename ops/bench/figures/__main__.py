@@ -3,13 +3,15 @@
 Build with `mvn -P bench -DskipTests package` first. STARLING_PYTHON selects the Python that has PyTorch. The
 measurements `links` and `lan-*`, and the machines of `scaling`, need root. The results are saved to
 ops/bench/figures/results.json after each measurement. If they come from several machines, the page says so.
-Exits with 1 if a measurement failed or was left out for lack of time; its figures read "not measured".
+Exits with 1 if a measurement failed or was left out for lack of time; the pages omit what has no saved result.
 """
 from __future__ import annotations
 
 import argparse
 import json
+import os
 import re
+import secrets
 import shutil
 import signal
 import sys
@@ -111,6 +113,8 @@ def main() -> int:
     # The programs have their own process groups, so only `Session.close` ends them.
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, lambda *_: sys.exit(130))
+    # The nodes admit each other, and nobody who has the user's token.
+    os.environ["STARLING_TOKEN"] = secrets.token_hex(16)
     prepare(out)
     circumstances = machine.describe(ROOT, LAUNCHER)
     print("\n".join(f"{key:15} {value}" for key, value in circumstances.items()), flush=True)

@@ -65,6 +65,10 @@ class Measured:
         records = results.get(name, {}).get("records", [])
         return Measured(name, records if case is None else records[case:case + 1])
 
+    def if_taken(self, *rows: list[str]) -> list[list[str]]:
+        """Returns the rows of a table that show this measurement, or none if it has no result."""
+        return list(rows) if self.records else []
+
     @property
     def label(self) -> str:
         return f"`{self.name}`"

@@ -4,7 +4,7 @@ from __future__ import annotations
 import re
 
 from cells import NOT_MEASURED, Figure, Measured, Results, count, size
-from tables import (ADAMW_CASES, LAN_CASES, LAN_METHODS, ONE_LEARNER, OWN, TORCH, Table, markdown_row,
+from tables import (ADAMW_CASES, LAN_CASES, LAN_METHODS, LENET, ONE_LEARNER, OWN, TORCH, Table, markdown_row,
                     time_to_accuracy)
 
 # The least and the greatest value over the seeds or rounds.
@@ -12,8 +12,9 @@ Range = tuple[Figure, Figure]
 
 ONE: Range = (Figure(1), Figure(1))
 UNKNOWN = "unknown"
+HEADER = "| Task | Measure | Starling | Compared with | Outcome |\n|---|---|---|---|---|\n"
 # A comment would end a Markdown table, so the rows are recognized by the link in their first cell.
-GENERATED_ROWS = re.compile(r"(?:^\| [^|\n]*\(figures\.md#.*\n)+", re.MULTILINE)
+GENERATED_ROWS = re.compile(re.escape(HEADER) + r"(?:\| [^|\n]*\(figures\.md#.*\n)*")
 
 
 def range_of(it: Measured, least: str, most: str) -> Range:
@@ -44,16 +45,15 @@ def scaling(results: Results) -> Table:
                 it.mean(own).text(), rival, outcome(spread(own), rivals_range)]
 
     rivals = {"one PyTorch process": "PyTorch on one core", "post-local SGD": "post-local SGD"}
-    return [row("two machines", "starling, two machines", "one machine: 1", ONE),
-            *(row("two cores", OWN, f"{label}: {it.mean(each).text()}", spread(each))
-              for each, label in rivals.items())]
+    return it.if_taken(row("two machines", "starling, two machines", "one machine: 1", ONE),
+                       *(row("two cores", OWN, f"{label}: {it.mean(each).text()}", spread(each))
+                         for each, label in rivals.items()))
 
 
-def adamw(results: Results, case: int) -> list[str]:
-    it = Measured.of(results, "adamw", case)
-    return [link(ADAMW_CASES[case], "throughput"), "samples/s on one core", it.mean(OWN).text(count),
-            f"{TORCH}: {it.mean(TORCH).text(count)}",
-            outcome(range_of(it, f"{TORCH}.ratioMin", f"{TORCH}.ratioMax"), ONE)]
+def throughput(it: Measured, title: str) -> Table:
+    return it.if_taken([link(title, "throughput"), "samples/s on one core", it.mean(OWN).text(count),
+                        f"{TORCH}: {it.mean(TORCH).text(count)}",
+                        outcome(range_of(it, f"{TORCH}.ratioMin", f"{TORCH}.ratioMax"), ONE)])
 
 
 def lan(results: Results, name: str, rivals: list[str]) -> list[str]:
@@ -87,15 +87,16 @@ def one_row_per_task(table: Table) -> Table:
 
 
 def rows(results: Results) -> str:
-    table = [*(adamw(results, case) for case in (0, 2)), *scaling(results),
-             *(lan(results, name, rivals) for name, (_, rivals) in LAN_CASES.items()),
-             *(lan(results, name, [ONE_LEARNER]) for name in ("lan-iid", "lan-skew"))]
+    table = [*(row for case in (0, 2) for row in throughput(Measured.of(results, "adamw", case), ADAMW_CASES[case])),
+             *throughput(Measured.of(results, "lenet"), LENET), *scaling(results),
+             *(lan(results, name, rivals) for name, (_, rivals) in LAN_CASES.items() if name in results),
+             *(lan(results, name, [ONE_LEARNER]) for name in ("lan-iid", "lan-skew") if name in results)]
     return "".join(markdown_row(row) + "\n" for row in one_row_per_task(table))
 
 
 def with_rows(page: str, results: Results) -> str:
-    """Replaces the rows that link to figures.md, and keeps the hand-written ones."""
-    text, found = GENERATED_ROWS.subn(lambda _: rows(results), page)
+    """Replaces the table's first rows, which link to figures.md, and keeps the hand-written ones after them."""
+    text, found = GENERATED_ROWS.subn(lambda _: HEADER + rows(results), page)
     if found != 1:
-        raise ValueError(f"docs/performance.md must have one block of rows that link to figures.md, but has {found}")
+        raise ValueError(f"docs/performance.md must have one table of results, but has {found}")
     return text

@@ -31,6 +31,17 @@ SCALING_LABELS = {OWN: "Starling, two cores", "starling, two JVMs": "Starling, t
 # The cases of `bench sgd --case AdamW`, in its order.
 ADAMW_CASES = ("AdamW, MLP 32-512-512-5, batch size 32", "AdamW, MLP 32-128-128-128-5, batch size 256",
                "AdamW, `tabular`, batch size 256")
+LENET = "SGD, LeNet, batch size 32"
+SUBJECTS = {
+    "archive": "download size", "lan-iid": "time to accuracy on slow links, beside PyTorch",
+    "lan-skew": "the same with label skew", "lan-straggler": "the same with a slow node instead of slow links",
+    "scaling": "speed-up from a second core or machine", "adamw": "throughput of AdamW",
+    "mlp-32": "throughput of SGD", "mlp-128": "the same with larger batches", "lenet": "throughput of LeNet",
+    "gossip": "cost of a push per step", "links": "transfer between machines", "ipc": "transfer over shared memory",
+    "killed": "recovery from a killed node", "million": "time and memory of a million simulated learners",
+    "default-run": "accuracy beside the baselines", "thousand": "memory per learner",
+    "simulated-1000": "speed of the simulator", "checkpoint": "cost of a checkpoint", "idle": "load of an idle node",
+    "paused": "recovery from a node that stops responding"}
 RECOVERY = tuple(f"departures.0.{phase}Seconds" for phase in ("detection", "decision", "recovery"))
 
 
@@ -92,7 +103,7 @@ def lan(results: Results) -> Table:
     return [["Case", "Method", "Median time", "Range over the seeds", "Median bytes sent"],
             *(row(Measured.of(results, name), title, contender)
               for name, (title, rivals) in LAN_CASES.items() for contender in (OWN, *rivals, ONE_LEARNER)
-              if (name, contender) != ("lan-straggler", ONE_LEARNER))]
+              if name in results and (name, contender) != ("lan-straggler", ONE_LEARNER))]
 
 
 def scaling(results: Results) -> Table:
@@ -106,7 +117,7 @@ def scaling(results: Results) -> Table:
         return [title, own.text(seconds), baseline.text(seconds), median_with_range(it, contender), tuned or "–"]
 
     return [[f"Setup ({it.label})", "Time", "One learner's time for the same test loss", "Median speed-up (range)",
-             "Tuned hyperparameters"], *(row(*setup) for setup in SCALING_LABELS.items())]
+             "Tuned hyperparameters"], *it.if_taken(*(row(*setup) for setup in SCALING_LABELS.items()))]
 
 
 def straggler(results: Results) -> Table:
@@ -114,7 +125,7 @@ def straggler(results: Results) -> Table:
     return [["Method", "Time with the slow node / time without it: median (range)"],
             *([LAN_METHODS.get(each, "Starling"),
                median_with_range(it, each) + it.timed_out(each) * " (a run timed out)"]
-              for each in (OWN, *LAN_CASES[it.name][1]))]
+              for each in (OWN, *LAN_CASES[it.name][1]) if it.records)]
 
 
 def throughput(results: Results) -> Table:
@@ -124,7 +135,7 @@ def throughput(results: Results) -> Table:
         own = [f"{title} ({it.label})", it.mean(OWN).text(form, unit)]
         return [[*(["", ""] if index else own), other, it.mean(contender).text(form, unit),
                  it.ratio_with_range(contender)]
-                for index, (contender, other) in enumerate(others.items())]
+                for index, (contender, other) in enumerate(others.items()) if it.records]
 
     products = {"GEMM alone": "the matrix products alone"}
     sgd = {TORCH: TORCH, "DL4J": "DL4J", **products}
@@ -134,7 +145,7 @@ def throughput(results: Results) -> Table:
         *row("the same, batch size 128", "mlp-128", count, "samples/s", sgd),
         *(line for case, title in enumerate(ADAMW_CASES)
           for line in row(title, "adamw", count, "samples/s", {TORCH: TORCH, **products}, case)),
-        *row("SGD, LeNet, batch size 32", "lenet", count, "samples/s", {TORCH: TORCH}),
+        *row(LENET, "lenet", count, "samples/s", {TORCH: TORCH}),
         *row("SGD with one push per step, two processes", "gossip", count, "steps/s",
              {"PyTorch + gloo": "PyTorch with Gloo", "gossip off": "Starling without gossip"}),
         *row("transfer of 79,510 parameters over shared memory", "ipc", bandwidth, "",
@@ -154,68 +165,64 @@ def links(results: Results) -> Table:
     return [
         ["Link (`links`)", "Starling", "Plain TCP", "Ratio (range)", "CPU seconds per GB: Starling / plain TCP",
          "Age of a frame: median / 99th percentile"],
-        *(row(case, title) for case, title in enumerate(LINKS)),
+        *(row(case, title) for case, title in enumerate(LINKS) if "links" in results),
     ]
 
 
 def fallback(results: Results) -> Table:
     it = Measured.of(results, "links", len(LINKS) - 1)
     return [["Link", "Default", "`--transport udp`", "Ratio (range)", "Measurement"],
-            [LINKS[-1], it.mean(OWN).text(bandwidth), it.mean("starling, UDP").text(bandwidth),
-             it.ratio_with_range("starling, UDP"), it.label]]
-
-
-def figure_row(results: Results, title: str, name: str, key: str, form: Callable[[float], str]) -> list[str]:
-    it = Measured.of(results, name)
-    return [title, it.mean(key).text(form), it.label]
+            *it.if_taken([LINKS[-1], it.mean(OWN).text(bandwidth), it.mean("starling, UDP").text(bandwidth),
+                          it.ratio_with_range("starling, UDP"), it.label])]
 
 
 def learning(results: Results) -> Table:
-    return [["Run", "Test accuracy", "Measurement"]] + [figure_row(results, *row, percent) for row in [
-        ("worst of 16 learners, mean of three seeds", "default-run", "accuracy.min"),
-        ("their centralised baseline", "default-run", "bounds.centralised"),
-        ("their local-only baseline (median learner)", "default-run", "bounds.isolated.median"),
-    ]]
+    it = Measured.of(results, "default-run")
+    titles = {"accuracy.min": "worst of 16 learners, mean of three seeds",
+              "bounds.centralised": "their centralised baseline",
+              "bounds.isolated.median": "their local-only baseline (median learner)"}
+    return [["Run", "Test accuracy", "Measurement"],
+            *it.if_taken(*([title, it.mean(key).text(percent), it.label] for key, title in titles.items()))]
 
 
 def footprint(results: Results) -> Table:
-    def row(title: str, name: str, key: str, form: Callable[[float], str]) -> list[str]:
+    def row(title: str, name: str, key: str, form: Callable[[float], str]) -> Table:
         it = Measured.of(results, name)
-        return [title, it.median(key).text(form), it.label]
+        return it.if_taken([title, it.median(key).text(form), it.label])
 
     return [
         ["Quantity", "Result", "Measurement"],
-        row("the archive for Linux on x86-64", "archive", "bytes", size),
-        row("1,000 learners in one JVM: heap per learner", "thousand", "memory.heapBytesPerLearner", size),
-        row("off-heap memory per learner in that run", "thousand", "memory.offHeapBytesPerLearner", size),
-        row("Aeron log buffers per learner in that run", "thousand", "memory.logBytesPerLearner", size),
-        row("share of a core that an idle node and its media driver use", "idle", "coreShare", percent),
-        row("checkpoint of 79,498 parameters; the default algorithm saves three such vectors", "checkpoint",
-            "checkpoints.bytes", size),
-        row("lane time per checkpoint", "checkpoint", "checkpoints.laneMicros", "{:.0f} µs".format),
-        row("simulation of 1,000 learners, 200 updates each", "simulated-1000", "wallSeconds", seconds),
-        row("staleness-only simulation of a million learners", "million", "wallSeconds", seconds),
-        row("gossip events in that run", "million", "events", count),
-        row("peak resident memory of that run", "million", "peakBytes", size),
+        *row("the archive for Linux on x86-64", "archive", "bytes", size),
+        *row("1,000 learners in one JVM: heap per learner", "thousand", "memory.heapBytesPerLearner", size),
+        *row("off-heap memory per learner in that run", "thousand", "memory.offHeapBytesPerLearner", size),
+        *row("Aeron log buffers per learner in that run", "thousand", "memory.logBytesPerLearner", size),
+        *row("share of a core that an idle node and its media driver use", "idle", "coreShare", percent),
+        *row("checkpoint of 79,498 parameters; the default algorithm saves three such vectors", "checkpoint",
+             "checkpoints.bytes", size),
+        *row("lane time per checkpoint", "checkpoint", "checkpoints.laneMicros", "{:.0f} µs".format),
+        *row("simulation of 1,000 learners, 200 updates each", "simulated-1000", "wallSeconds", seconds),
+        *row("staleness-only simulation of a million learners", "million", "wallSeconds", seconds),
+        *row("gossip events in that run", "million", "events", count),
+        *row("peak resident memory of that run", "million", "peakBytes", size),
     ]
 
 
 def recovery(results: Results) -> Table:
-    def row(title: str, name: str) -> list[str]:
+    def row(title: str, name: str) -> Table:
         it = Measured.of(results, name)
-        return [title, *(it.mean(key).text(seconds) for key in RECOVERY), it.label]
+        return it.if_taken([title, *(it.mean(key).text(seconds) for key in RECOVERY), it.label])
 
     return [
         ["Failure", "Time to detect", "Further time to down the node", "Further time until its learners run",
          "Measurement"],
-        row("a node is killed", "killed"),
-        row("a node stops responding", "paused"),
+        *row("a node is killed", "killed"),
+        *row("a node stops responding", "paused"),
     ]
 
 
 def commands(results: Results) -> Table:
-    return [["Measurement", "Command: `starling …`"]] + [
-        [f"`{name}`", measurement.describe()] for name, (measurement, _) in MEASUREMENTS.items()]
+    return [["Measurement", "Subject", "Command: `starling …`"]] + [
+        [f"`{name}`", SUBJECTS[name], measurement.describe()] for name, (measurement, _) in MEASUREMENTS.items()]
 
 
 def markdown_row(row: list[str]) -> str:
@@ -232,7 +239,8 @@ INTRODUCTION = """<!-- generated by ops/bench/figures; do not edit -->
 
 This page is for readers who want the measured numbers. `sudo python3 ops/bench/figures` measured each on one machine,
 without a real network. [The benchmarks' page](../ops/bench/README.md) explains the measurements. A name such as
-`mlp-32` refers to the [commands](#commands) at the end.
+`lenet` refers to the [commands](#commands) at the end.
+That list also has measurements without a figure here, which you can take yourself.
 """
 SECTIONS: dict[str, tuple[Callable[[Results], Table], ...]] = {
     "Machine": (machine,), "Time to accuracy": (lan, straggler), "Speed-up over one learner": (scaling,),
@@ -243,8 +251,9 @@ SECTIONS: dict[str, tuple[Callable[[Results], Table], ...]] = {
 
 
 def page(results: Results) -> str:
-    """Returns the text of docs/figures.md."""
+    """Returns the text of docs/figures.md, without the tables and sections that have no rows."""
     parts = [INTRODUCTION + mixture_warning(results)]
     for title, builders in SECTIONS.items():
-        parts += [f"## {title}\n", *(markdown(build(results)) for build in builders)]
+        if filled := [table for build in builders if len(table := build(results)) > 1]:
+            parts += [f"## {title}\n", *map(markdown, filled)]
     return "\n".join(parts)

@@ -17,11 +17,14 @@ from processes import Failure, Session  # noqa: E402
 
 MACHINE = {"processor": "2 cores", "system": "Linux", "java": "17", "torch": "2.10.0", "commit": "abc"}
 OLD_ROW = "| [old](figures.md#throughput) | 1 |\n"
-PERFORMANCE = f"[Text](figures.md#machine)\n\n| [by hand](tabular.md) | 2 |\n{2 * OLD_ROW}| by hand | 3 |\n"
+PERFORMANCE = f"[Text](figures.md#machine)\n\n{headline.HEADER}{2 * OLD_ROW}| [by hand](tabular.md) | 2 |\n"
 
 
 def result(*records, **machine):
     return {"records": list(records), "busyShare": 0.02, "machine": {**MACHINE, **machine}}
+
+
+ALL_TAKEN = {name: result(*len(tables.LINKS) * [{}]) for name in measurements.MEASUREMENTS}
 
 
 def ratio(contender, median):
@@ -50,20 +53,33 @@ def test_the_pages_show_the_saved_results():
 
 
 def test_the_page_is_marked_as_generated_and_has_a_figure_of_each_measurement():
-    page = tables.page({})
+    page = tables.page(ALL_TAKEN)
     assert page.startswith("<!-- generated")
     cited = page[page.index("## Machine"):page.index("## Commands")]
     assert set(re.findall("`([a-z0-9-]+)`", cited)) - {"train", "tabular"} == set(measurements.MEASUREMENTS)
 
 
+def test_a_measurement_without_a_result_has_only_its_command():
+    page = tables.page({"lenet": result({"starling": 1500})})
+    assert re.findall("^## (.*)", page, re.MULTILINE) == ["Machine", "Throughput", "Commands"]
+    figures, commands = page.split("## Commands")
+    assert "| 1,500 samples/s |" in figures and "`adamw`" not in figures and "`adamw`" in commands
+
+
 def test_only_the_rows_that_link_to_the_figures_change():
-    once = headline.with_rows(PERFORMANCE, {})
-    assert once == PERFORMANCE.replace(2 * OLD_ROW, headline.rows({}))
-    assert headline.with_rows(once, {}) == once
+    once = headline.with_rows(PERFORMANCE, ALL_TAKEN)
+    assert once == PERFORMANCE.replace(2 * OLD_ROW, headline.rows(ALL_TAKEN))
+    assert headline.with_rows(once, ALL_TAKEN) == once
+
+
+def test_rows_return_to_a_table_that_has_lost_them_all():
+    emptied = headline.with_rows(PERFORMANCE, {})
+    assert emptied == PERFORMANCE.replace(2 * OLD_ROW, "")
+    assert headline.with_rows(emptied, ALL_TAKEN) == headline.with_rows(PERFORMANCE, ALL_TAKEN)
 
 
 @pytest.mark.parametrize("blocks", [0, 2])
-def test_the_page_on_performance_needs_one_block_of_generated_rows(blocks):
+def test_the_page_on_performance_needs_one_table_of_results(blocks):
     with pytest.raises(ValueError, match=f"but has {blocks}"):
         headline.with_rows(blocks * PERFORMANCE, {})
 
@@ -170,8 +186,8 @@ def test_the_cost_of_a_straggler_has_its_range(tmp_path):
 
 
 def test_each_task_has_one_row_in_the_performance():
-    tasks = [row.split("|")[1] for row in headline.rows({}).splitlines()]
-    assert len(tasks) == len(set(tasks))
+    tasks = [row.split("|")[1] for row in headline.rows(ALL_TAKEN).splitlines()]
+    assert len(tasks) == len(set(tasks)) == 8
 
 
 def test_each_link_gets_the_figures_from_its_own_notes(tmp_path):
