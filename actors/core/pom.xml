@@ -22,7 +22,7 @@
       <classifier>${platform.name}${nd4j.extension}</classifier>
       <scope>runtime</scope>
     </dependency>
-    <!-- Used by ND4J alone. Named here so that a program that embeds Starling gets the fixed versions too. -->
+    <!-- ND4J needs older versions of these. Named here so that a program that embeds Starling gets the fixed versions too. -->
     <dependency>
       <groupId>commons-codec</groupId>
       <artifactId>commons-codec</artifactId>

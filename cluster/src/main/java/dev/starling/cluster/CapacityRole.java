@@ -35,7 +35,8 @@ public final class CapacityRole {
         .orElse(NodeCapacity.NONE);
   }
 
-  private static Optional<String> value(Member member, String prefix) {
+  /** Returns the rest of the role that begins with {@code prefix}. */
+  static Optional<String> value(Member member, String prefix) {
     return member.getRoles().stream()
         .filter(role -> role.startsWith(prefix))
         .findFirst()

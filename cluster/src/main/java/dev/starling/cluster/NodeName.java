@@ -21,12 +21,7 @@ public final class NodeName {
 
   /** Returns the name of a member, or its address if no role carries a name. */
   public static String of(Member member) {
-    for (String role : member.getRoles()) {
-      if (role.startsWith(ROLE)) {
-        return role.substring(ROLE.length());
-      }
-    }
-    return NodeAddress.text(member.address());
+    return CapacityRole.value(member, ROLE).orElseGet(() -> NodeAddress.text(member.address()));
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.stage.StageProtocol;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import org.agrona.CloseHelper;
 
 /**
  * Provides the model on which a learner is evaluated: its own, or the replica that its stage
@@ -43,8 +44,6 @@ final class EvaluatedModels implements AutoCloseable {
 
   @Override
   public void close() {
-    if (whole != null) {
-      whole.close();
-    }
+    CloseHelper.close(whole);
   }
 }

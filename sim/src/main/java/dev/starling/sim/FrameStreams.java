@@ -4,6 +4,7 @@ import dev.starling.learning.exchange.ExchangeFrame;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import java.util.function.Consumer;
+import org.agrona.CloseHelper;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
@@ -83,9 +84,7 @@ public final class FrameStreams implements AutoCloseable {
     }
 
     private void free() {
-      if (words != null) {
-        words.close();
-      }
+      CloseHelper.close(words);
     }
   }
 }

@@ -240,10 +240,5 @@ final class MachineExchanges implements AutoCloseable {
     public void deliverToOwn(ExchangeFrame frame) {
       machines.deliver(frame, slots[id], nowNs);
     }
-
-    @Override
-    public long cpuNs() {
-      return 0;
-    }
   }
 }

@@ -126,14 +126,7 @@ final class Scoring {
   }
 
   private static int[] draw(int learners, int most, long seed) {
-    int[] all = new int[learners];
-    Arrays.setAll(all, id -> id);
-    if (learners <= most) {
-      return all;
-    }
-    RandomStream.named(seed, "evaluated-learners", 0).shuffle(all);
-    int[] drawn = Arrays.copyOf(all, most);
-    Arrays.sort(drawn);
-    return drawn;
+    int[] order = RandomStream.named(seed, "evaluated-learners", 0).permutation(learners);
+    return Arrays.stream(order).limit(most).sorted().toArray();
   }
 }

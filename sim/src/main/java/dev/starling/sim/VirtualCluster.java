@@ -31,6 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.ObjDoubleConsumer;
 import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 
 /**
  * The discrete-event simulator: an event queue, the network and churn. It runs the same {@link
@@ -392,12 +393,8 @@ public final class VirtualCluster implements AutoCloseable {
   public void close() {
     closeLearners();
     network.close();
-    if (exchanges != null) {
-      exchanges.close();
-    }
-    if (machines != null) {
-      machines.close();
-    }
+    CloseHelper.close(exchanges);
+    CloseHelper.close(machines);
   }
 
   void wakeAt(int id, Wake kind, long deadlineNs) {

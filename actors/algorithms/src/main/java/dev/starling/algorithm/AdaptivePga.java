@@ -32,7 +32,7 @@ public final class AdaptivePga extends RoundAlgorithm {
   private int batches;
 
   public AdaptivePga(AlgorithmSetup setup) {
-    super(setup);
+    super(setup, /* hasSchedule= */ true);
     first = setup.settings().getInt(LocalSgd.SYNC_PERIOD);
     restart(true);
   }
@@ -42,11 +42,6 @@ public final class AdaptivePga extends RoundAlgorithm {
     learners = chosen.size();
     isReporter = place == 0;
     return chosen;
-  }
-
-  @Override
-  public boolean hasSchedule() {
-    return true;
   }
 
   @Override

@@ -58,7 +58,7 @@ public final class DiLoCo extends RoundAlgorithm {
   private boolean isNew = true;
 
   private DiLoCo(AlgorithmSetup setup, int count) {
-    super(setup);
+    super(setup, /* hasSchedule= */ true);
     every = period(setup.settings(), count);
     size = (float) setup.settings().getDouble(OUTER_LR);
     momentum = (float) setup.settings().getDouble(OUTER_MOMENTUM);
@@ -105,11 +105,6 @@ public final class DiLoCo extends RoundAlgorithm {
 
   private static int period(AlgorithmSettings settings, int fragments) {
     return Math.max(1, settings.getInt(LocalSgd.SYNC_PERIOD) / fragments);
-  }
-
-  @Override
-  public boolean hasSchedule() {
-    return true;
   }
 
   @Override

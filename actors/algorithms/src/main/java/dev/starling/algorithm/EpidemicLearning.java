@@ -25,13 +25,8 @@ public final class EpidemicLearning extends RoundAlgorithm {
   private final AlgorithmSettings settings;
 
   public EpidemicLearning(AlgorithmSetup setup) {
-    super(setup);
+    super(setup, /* hasSchedule= */ true);
     settings = setup.settings();
-  }
-
-  @Override
-  public boolean hasSchedule() {
-    return true;
   }
 
   @Override

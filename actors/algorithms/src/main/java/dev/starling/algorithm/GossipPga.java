@@ -17,13 +17,8 @@ public final class GossipPga extends RoundAlgorithm {
   private final int every;
 
   public GossipPga(AlgorithmSetup setup) {
-    super(setup);
+    super(setup, /* hasSchedule= */ true);
     every = setup.settings().getInt(LocalSgd.SYNC_PERIOD);
-  }
-
-  @Override
-  public boolean hasSchedule() {
-    return true;
   }
 
   @Override

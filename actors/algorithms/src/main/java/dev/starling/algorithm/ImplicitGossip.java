@@ -36,13 +36,8 @@ public final class ImplicitGossip extends RoundAlgorithm {
   private final AlgorithmSettings settings;
 
   public ImplicitGossip(AlgorithmSetup setup) {
-    super(setup);
+    super(setup, /* hasSchedule= */ true);
     settings = setup.settings();
-  }
-
-  @Override
-  public boolean hasSchedule() {
-    return true;
   }
 
   @Override

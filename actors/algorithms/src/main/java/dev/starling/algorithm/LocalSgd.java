@@ -42,7 +42,7 @@ public final class LocalSgd extends RoundAlgorithm {
   private final List<RoundMixing> mean;
 
   private LocalSgd(AlgorithmSetup setup, int every) {
-    super(setup);
+    super(setup, /* hasSchedule= */ every > 1);
     this.every = every;
     overlap = overlap(setup.settings(), every);
     sent = overlap > 0 ? vector() : null;
@@ -77,11 +77,6 @@ public final class LocalSgd extends RoundAlgorithm {
   /** Creates parallel SGD (H = 1). */
   public static LocalSgd parallel(AlgorithmSetup setup) {
     return new LocalSgd(setup, 1);
-  }
-
-  @Override
-  public boolean hasSchedule() {
-    return every > 1;
   }
 
   @Override

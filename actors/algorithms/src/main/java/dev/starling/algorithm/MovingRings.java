@@ -41,8 +41,7 @@ record MovingRings(int size, List<Integer> rings, long seed) implements MixingRo
   }
 
   private Holding draw(long round) {
-    int[] holders = IntStream.range(0, size).toArray();
-    RandomStream.named(seed, "teleportation", round).shuffle(holders);
+    int[] holders = RandomStream.named(seed, "teleportation", round).permutation(size);
     int[] models = new int[size];
     Arrays.fill(models, -1);
     int held = rings.stream().mapToInt(Integer::intValue).sum();

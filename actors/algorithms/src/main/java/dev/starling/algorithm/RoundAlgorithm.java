@@ -27,8 +27,8 @@ import java.util.Optional;
  *
  * <ul>
  *   <li>{@code mixings(round)} returns the mixing steps after an update; by default, models are
- *       mixed with neighbours. If rounds differ by their number, return true from {@code
- *       hasSchedule()}, so that the count continues after a membership change.
+ *       mixed with neighbours. If rounds differ by their number, pass {@code hasSchedule} to the
+ *       constructor, so that the count continues after a membership change.
  *   <li>{@code new RoundMixing(among, offer, take)} mixes a vector other than the model: {@code
  *       offer} writes the vector, and {@code take} receives the weighted sum.
  *   <li>{@code move} makes the local step, by default with the learner's optimizer. {@code begin}
@@ -53,9 +53,15 @@ public abstract class RoundAlgorithm extends LocalAlgorithm {
       List.of(RoundMixing.ofModels(RoundMixing.Among.NEIGHBOURS));
 
   private final Optional<RobustRule> rule;
+  private final boolean hasSchedule;
 
   protected RoundAlgorithm(AlgorithmSetup setup) {
+    this(setup, /* hasSchedule= */ false);
+  }
+
+  protected RoundAlgorithm(AlgorithmSetup setup, boolean hasSchedule) {
     super(setup);
+    this.hasSchedule = hasSchedule;
     rule = RobustRules.parse(setup.settings().mixing());
   }
 
@@ -103,8 +109,8 @@ public abstract class RoundAlgorithm extends LocalAlgorithm {
    * the members agree on the round to continue with after a membership change. Counting from 0
    * again would repeat the first rounds, and never reach the later ones if changes are frequent.
    */
-  public boolean hasSchedule() {
-    return false;
+  public final boolean hasSchedule() {
+    return hasSchedule;
   }
 
   /**

@@ -28,7 +28,7 @@ public final class SparseAveraging extends RoundAlgorithm {
   private final List<List<RoundMixing>> parts = new ArrayList<>();
 
   public SparseAveraging(AlgorithmSetup setup) {
-    super(setup);
+    super(setup, /* hasSchedule= */ true);
     int count = Math.min(setup.settings().getInt(FRAGMENTS), setup.parameters());
     for (int part = 0; part < count; part++) {
       int from = (int) ((long) part * setup.parameters() / count);
@@ -38,11 +38,6 @@ public final class SparseAveraging extends RoundAlgorithm {
               RoundMixing.Among.EVERYBODY, (theta, mixed) -> take(theta, mixed, from, to));
       parts.add(List.of(mean.within(from, to)));
     }
-  }
-
-  @Override
-  public boolean hasSchedule() {
-    return true;
   }
 
   @Override

@@ -44,7 +44,7 @@ public final class Teleportation extends RoundAlgorithm {
   private boolean isFirstOfEpoch;
 
   public Teleportation(AlgorithmSetup setup) {
-    super(setup);
+    super(setup, /* hasSchedule= */ true);
     share = setup.settings().getDouble(ACTIVE_FRACTION);
   }
 
@@ -54,11 +54,6 @@ public final class Teleportation extends RoundAlgorithm {
     int held = (int) Math.max(1, Math.round(share * chosen.size()));
     ring = new MovingRings(chosen.size(), List.of(held), seed());
     return ring;
-  }
-
-  @Override
-  public boolean hasSchedule() {
-    return true;
   }
 
   @Override

@@ -40,13 +40,8 @@ public final class VrlSgd extends RoundAlgorithm {
   private boolean measuresDrift = true;
 
   public VrlSgd(AlgorithmSetup setup) {
-    super(setup);
+    super(setup, /* hasSchedule= */ setup.settings().getInt(LocalSgd.SYNC_PERIOD) > 1);
     every = setup.settings().getInt(LocalSgd.SYNC_PERIOD);
-  }
-
-  @Override
-  public boolean hasSchedule() {
-    return every > 1;
   }
 
   @Override

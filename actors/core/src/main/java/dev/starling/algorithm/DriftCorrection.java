@@ -3,6 +3,7 @@ package dev.starling.algorithm;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import org.agrona.CloseHelper;
 
 /**
  * Cancels the drift of a machine toward its own data between two exchanges. The correction h
@@ -127,8 +128,6 @@ public final class DriftCorrection implements AutoCloseable {
 
   @Override
   public void close() {
-    if (correction != null) {
-      correction.close();
-    }
+    CloseHelper.close(correction);
   }
 }

@@ -9,19 +9,9 @@ import java.util.regex.Pattern;
  * Declares the valid values of an algorithm's {@link Setting} and of a configuration key.
  * Immutable.
  */
-public final class Interval {
+public record Interval(String text, double min, double max) {
   private static final String BOUND = " *(-?inf|-?[0-9]+(?:\\.[0-9]+)?(?:e-?[0-9]+)?) *";
   private static final Pattern NOTATION = Pattern.compile("[\\[(]" + BOUND + "," + BOUND + "[])]");
-
-  private final String text;
-  private final double min;
-  private final double max;
-
-  private Interval(String text, double min, double max) {
-    this.text = text;
-    this.min = min;
-    this.max = max;
-  }
 
   /** Parses the notation; returns empty if the text is not an interval. */
   public static Optional<Interval> parse(String text) {
@@ -33,14 +23,6 @@ public final class Interval {
 
   private static double bound(String text) {
     return Double.parseDouble(text.replace("inf", "Infinity"));
-  }
-
-  public double min() {
-    return min;
-  }
-
-  public double max() {
-    return max;
   }
 
   public boolean includesMin() {

@@ -161,7 +161,7 @@ public final class ExchangeController implements NodeController {
     cpuLength = cpuLengthFor(1);
   }
 
-  @Override
+  /** Returns the latest decision. */
   public NodeChoice choice() {
     return choice;
   }

@@ -6,8 +6,6 @@ package dev.starling.gossiprate;
  * time.
  */
 public interface NodeController {
-  /** Returns the latest decision. */
-  NodeChoice choice();
 
   /**
    * Adapts the plan to a new placement, keeping what is known about the link.

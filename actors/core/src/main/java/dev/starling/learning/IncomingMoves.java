@@ -9,6 +9,7 @@ import dev.starling.learning.mixing.MixedModel;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import org.agrona.CloseHelper;
 
 /**
  * Applies the results of a {@link MachineExchange} to one learner: each move to the model and to
@@ -56,9 +57,7 @@ final class IncomingMoves implements AutoCloseable {
 
   @Override
   public void close() {
-    if (limited != null) {
-      limited.close();
-    }
+    CloseHelper.close(limited);
   }
 
   private boolean onVersions(FrameView frame, LearnerEffects effects) {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.apache.commons.io.function.IORunnable;
 
 /** An operating system, and the calls that differ on it. See docs/install.md#platforms. */
 public enum Platform {
@@ -143,11 +144,7 @@ public enum Platform {
     retryWhileOpen(() -> move(source, target), new SleepingMillisIdleStrategy(MOVE_PAUSE_MILLIS));
   }
 
-  interface FileAction {
-    void run() throws IOException;
-  }
-
-  void retryWhileOpen(FileAction action, IdleStrategy pause) throws IOException {
+  void retryWhileOpen(IORunnable action, IdleStrategy pause) throws IOException {
     for (int tries = 1; this == WINDOWS && tries < MAX_MOVE_TRIES; tries++) {
       try {
         action.run();

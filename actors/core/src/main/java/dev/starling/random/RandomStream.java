@@ -1,5 +1,7 @@
 package dev.starling.random;
 
+import java.util.stream.IntStream;
+
 /**
  * A seeded stream of random numbers whose values are the same on every JDK and machine.
  *
@@ -124,6 +126,13 @@ public final class RandomStream {
         return d * v;
       }
     }
+  }
+
+  /** Returns the numbers from 0 to {@code size − 1} in random order. */
+  public int[] permutation(int size) {
+    int[] order = IntStream.range(0, size).toArray();
+    shuffle(order);
+    return order;
   }
 
   /** Shuffles {@code values} uniformly, in place (Fisher–Yates). */

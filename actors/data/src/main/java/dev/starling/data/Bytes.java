@@ -4,30 +4,23 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Encodes the summaries of tables that nodes send to the submitter. They are written to a {@link
  * DataOutput}, and read from a {@link ByteBuffer}, which has the same byte order. Stateless.
  */
 public final class Bytes {
-  /** Writes a summary. */
-  public interface Encoder {
-    void write(DataOutput out) throws IOException;
-  }
 
   private Bytes() {}
 
-  public static byte[] of(Encoder encoder) {
+  public static byte[] of(IOConsumer<DataOutput> encoder) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try {
-      encoder.write(new DataOutputStream(bytes));
-    } catch (IOException error) {
-      throw new UncheckedIOException(error);
-    }
+    Uncheck.accept(encoder, new DataOutputStream(bytes));
     return bytes.toByteArray();
   }
 

@@ -13,14 +13,7 @@ import java.util.stream.Collectors;
  * joins those who go on, or gives up. Any other member joins as usual, so a new job can use the
  * group's name. Used by one thread.
  */
-final class GroupEnd {
-  private final MemberIdentity self;
-  private final SharedModel shared;
-
-  GroupEnd(MemberIdentity self, SharedModel shared) {
-    this.self = self;
-    this.shared = shared;
-  }
+record GroupEnd(MemberIdentity self, SharedModel shared) {
 
   /** Whether a restarted member must not join yet, because the group may be about to end. */
   boolean mustWait(GroupView view) {

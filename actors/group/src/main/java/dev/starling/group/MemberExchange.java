@@ -348,9 +348,6 @@ final class MemberExchange implements AutoCloseable {
     }
 
     @Override
-    public void onSent(int peer) {}
-
-    @Override
     public void deliver(ExchangeFrame frame) {
       if (frame.carriesVersions()) {
         learner.onExchanged(fragment.index(), frame.allVersions());
@@ -365,11 +362,6 @@ final class MemberExchange implements AutoCloseable {
     @Override
     public void deliverToOwn(ExchangeFrame frame) {
       throw new IllegalStateException("a member fetches a model, and never takes it as a push");
-    }
-
-    @Override
-    public long cpuNs() {
-      return 0;
     }
 
     @Override

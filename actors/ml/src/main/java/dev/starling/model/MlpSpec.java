@@ -1,5 +1,7 @@
 package dev.starling.model;
 
+import java.util.stream.Stream;
+
 /**
  * A multilayer perceptron: hidden layers of the given widths, then a softmax for classification or
  * one linear output with squared loss for regression.
@@ -30,12 +32,7 @@ final class MlpSpec implements ModelSpec {
 
   /** Parses the hidden widths of the model {@code kind}. */
   static int[] parseWidths(String kind, String text) {
-    String[] parts = text.split(",", -1);
-    int[] widths = new int[parts.length];
-    for (int i = 0; i < parts.length; i++) {
-      widths[i] = parseWidth(kind, parts[i].trim());
-    }
-    return widths;
+    return Stream.of(text.split(",", -1)).mapToInt(part -> parseWidth(kind, part.trim())).toArray();
   }
 
   private static int parseWidth(String kind, String text) {

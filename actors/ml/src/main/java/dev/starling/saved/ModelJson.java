@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 
 /** Serializes a {@link ModelDescription} to and from {@code model.json}. Stateless. */
 public final class ModelJson {
@@ -52,11 +53,8 @@ public final class ModelJson {
 
   /** Returns JSON with one line per layer and column, and a trailing newline. */
   public static String write(ModelDescription model) {
-    try {
-      return WRITER.writeValueAsString(ModelDocument.of(formatOf(model), model)) + "\n";
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("cannot write the model as JSON: " + model.model(), e);
-    }
+    ModelDocument document = ModelDocument.of(formatOf(model), model);
+    return Uncheck.get(() -> WRITER.writeValueAsString(document)) + "\n";
   }
 
   /** Returns the description of a model that has a schema, and no name or layers. */

@@ -7,9 +7,7 @@ import dev.starling.data.Fnv;
 import dev.starling.run.LearningRates;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -94,7 +92,6 @@ public record BaselineKey(String hex) {
   }
 
   private static String digest(String text) {
-    byte[] whole = Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
-    return HexFormat.of().formatHex(whole, 0, DIGEST_BYTES);
+    return Digests.sha256(text).substring(0, 2 * DIGEST_BYTES);
   }
 }

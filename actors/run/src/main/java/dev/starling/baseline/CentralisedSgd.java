@@ -16,14 +16,7 @@ import java.util.stream.IntStream;
  * optimizer is {@link LearningRates#ofBaselines}, without objective scaling. The batch size is
  * capped at the size of the training set. Immutable and thread-safe.
  */
-public final class CentralisedSgd {
-  private final RunAssembly assembly;
-  private final double seconds;
-
-  public CentralisedSgd(RunAssembly assembly, double seconds) {
-    this.assembly = assembly;
-    this.seconds = seconds;
-  }
+public record CentralisedSgd(RunAssembly assembly, double seconds) {
 
   public BaselineScore train(long updates, BaselineProgress progress) {
     int learners = assembly.description().learners();

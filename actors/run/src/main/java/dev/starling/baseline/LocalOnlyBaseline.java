@@ -16,14 +16,7 @@ import java.util.List;
  * depend on wall-clock time (the cosine horizon is in updates) and it was not stopped mid-update.
  * Immutable and thread-safe.
  */
-public final class LocalOnlyBaseline {
-  private final RunAssembly assembly;
-  private final double seconds;
-
-  public LocalOnlyBaseline(RunAssembly assembly, double seconds) {
-    this.assembly = assembly;
-    this.seconds = seconds;
-  }
+public record LocalOnlyBaseline(RunAssembly assembly, double seconds) {
 
   /** Trains learner {@code id} on the workspace of the calling thread. */
   public BaselineScore train(int id, long updates, Workspace workspace, BaselineProgress progress) {

@@ -15,16 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the parts of values that have no effect, for {@link IdleKeys}. Immutable. */
-final class IdleParts {
+record IdleParts(Settings settings, int learners) {
   private static final Pattern PARTITION_START = Pattern.compile("(\\d+(?:\\.\\d*)?)-.*");
-
-  private final Settings settings;
-  private final int learners;
-
-  IdleParts(Settings settings, int learners) {
-    this.settings = settings;
-    this.learners = learners;
-  }
 
   /** Returns the parts that have no effect in a run of any length. */
   Stream<IdleKey> always() {

@@ -27,10 +27,6 @@ public record AgeSummary(
     double latestMean,
     double binNs,
     double[] shares) {
-  /** The summary of no measurements. */
-  public static final AgeSummary NONE =
-      new AgeSummary(
-          Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN, 0, new double[0]);
 
   /** Returns the measured E[T] in nanoseconds: the mean propagation delay from origin to holder. */
   public double travelled() {

@@ -88,20 +88,12 @@ public final class MetricsCsv implements AutoCloseable {
       line.append(separator).append(cell(row.cells().get(column)));
       separator = ",";
     }
-    try {
-      endLine();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot append to " + file + ": " + IoErrors.reason(e), e);
-    }
+    IoErrors.run("cannot append to " + file, this::endLine);
   }
 
   @Override
   public void close() {
-    try {
-      out.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot close " + file + ": " + IoErrors.reason(e), e);
-    }
+    IoErrors.run("cannot close " + file, out::close);
   }
 
   /** Returns the data dictionary as CSV: name, unit, meaning. */
@@ -119,13 +111,7 @@ public final class MetricsCsv implements AutoCloseable {
    * @throws UncheckedIOException if it cannot be read
    */
   public static List<MetricsRow> read(Path file) {
-    String text;
-    try {
-      text = Files.readString(file, StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + file + ": " + IoErrors.reason(e), e);
-    }
-    return parse(file, text);
+    return parse(file, IoErrors.get("cannot read " + file, () -> Files.readString(file)));
   }
 
   /** Parses the text of a file, as {@link #read} does. */

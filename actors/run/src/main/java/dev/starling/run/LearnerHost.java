@@ -13,6 +13,7 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import java.util.BitSet;
 import java.util.Optional;
+import org.agrona.CloseHelper;
 
 /**
  * Hosts one learner across its incarnations: records and delivers its inputs, validates its model,
@@ -214,9 +215,7 @@ public final class LearnerHost implements AutoCloseable {
 
   /** Frees the copy of the model that a validation in progress holds. */
   public void abandonValidation() {
-    if (validation != null) {
-      validation.close();
-    }
+    CloseHelper.close(validation);
   }
 
   /** Frees the learner. The validation curve and the best model stay, for the next incarnation. */

@@ -1,7 +1,6 @@
 package dev.starling.rundir;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.starling.saved.IoErrors;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,14 +13,13 @@ public final class RecordedLines {
 
   /** Returns the lines of a file; empty if there is no such file. */
   public static List<String> of(Path file) {
-    try {
-      // The file may be a user's own, in any encoding, which readAllLines would refuse.
-      return Files.isRegularFile(file)
-          ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList()
-          : List.of();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
-    }
+    return Files.isRegularFile(file) ? text(file).lines().toList() : List.of();
+  }
+
+  /** Reads a file that may be a user's own, in any encoding, or end within a character. */
+  public static String text(Path file) {
+    byte[] bytes = IoErrors.get("cannot read " + file, () -> Files.readAllBytes(file));
+    return new String(bytes, StandardCharsets.UTF_8);
   }
 
   /** Returns the rest of the first line that begins with {@code prefix}. */

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.apache.commons.io.function.IOConsumer;
 
 /**
  * The output directory of a run, and the names of its files. Every file but {@code metrics.csv},
@@ -45,13 +46,9 @@ public final class RunDirectory {
    */
   public static RunDirectory create(Path directory) {
     requireFresh(directory);
-    try {
-      Files.createDirectories(directory);
-      return new RunDirectory(directory);
-    } catch (IOException e) {
-      throw new UncheckedIOException(
-          "cannot make the run directory " + directory + ": " + IoErrors.reason(e), e);
-    }
+    IoErrors.run(
+        "cannot make the run directory " + directory, () -> Files.createDirectories(directory));
+    return new RunDirectory(directory);
   }
 
   /**
@@ -222,6 +219,18 @@ public final class RunDirectory {
     return root.resolve("plots").resolve(name + "." + extension);
   }
 
+  /** Returns the files that a run writes before its first step, each after those that it needs. */
+  public List<Path> filesOfStart() {
+    return List.of(
+        config(),
+        modelDescription(),
+        splitRows(),
+        splitDescription(),
+        metrics(),
+        metricsColumns(),
+        resume());
+  }
+
   /** Creates {@link #metrics} and writes its data dictionary. */
   public MetricsCsv openMetrics() {
     write(metricsColumns(), MetricsCsv.dictionary());
@@ -312,14 +321,8 @@ public final class RunDirectory {
   public void joinStages(int first, int stages) {
     List<Path> parts = IntStream.range(first, first + stages).mapToObj(this::model).toList();
     inPlace(model(first), unfinished -> NpyFile.join(unfinished, parts));
-    parts.stream().skip(1).forEach(RunDirectory::delete);
-  }
-
-  private static void delete(Path part) {
-    try {
-      Files.delete(part);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot delete " + part, e);
+    for (Path part : parts.subList(1, stages)) {
+      IoErrors.run("cannot delete " + part, () -> Files.delete(part));
     }
   }
 
@@ -343,11 +346,7 @@ public final class RunDirectory {
     inPlace(plot(name, extension), unfinished -> Files.write(unfinished, bytes));
   }
 
-  private interface Contents {
-    void writeTo(Path file) throws IOException;
-  }
-
-  private void inPlace(Path file, Contents contents) {
+  private void inPlace(Path file, IOConsumer<Path> contents) {
     if (!file.startsWith(root)) {
       throw new IllegalArgumentException(file + " is outside the run directory " + root);
     }
@@ -355,7 +354,7 @@ public final class RunDirectory {
     Path unfinished = file.resolveSibling("." + name + ".tmp");
     try {
       Files.createDirectories(unfinished.toAbsolutePath().getParent());
-      contents.writeTo(unfinished);
+      contents.accept(unfinished);
       Platform.current().replace(unfinished, file);
     } catch (IOException e) {
       // On a full disk, the fragment takes room that the next file needs.

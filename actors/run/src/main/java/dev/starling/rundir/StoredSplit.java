@@ -30,6 +30,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOFunction;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * The split that a run has stored before its first step, in {@code split.json} and {@code
@@ -88,12 +90,9 @@ public final class StoredSplit {
             Draw.of(run),
             run.data().isSharded() ? run.data().plan().counts() : null,
             assembly.data().notes());
-    try {
-      // This file comes last, because readers take it to mean that the others exist.
-      directory.write(directory.splitDescription(), MAPPER.writeValueAsString(document) + "\n");
-    } catch (IOException error) {
-      throw new UncheckedIOException(error);
-    }
+    String json = Uncheck.get(() -> MAPPER.writeValueAsString(document));
+    // This file comes last, because readers take it to mean that the others exist.
+    directory.write(directory.splitDescription(), json + "\n");
   }
 
   /**
@@ -212,13 +211,9 @@ public final class StoredSplit {
         && run.data().isSharded() == shards().isPresent();
   }
 
-  private interface FileParser<T> {
-    T parse(Path file) throws IOException;
-  }
-
-  private static <T> T parse(Path file, String purpose, FileParser<T> parser) {
+  private static <T> T parse(Path file, String purpose, IOFunction<Path, T> parser) {
     try {
-      return parser.parse(file);
+      return parser.apply(file);
     } catch (IOException | UncheckedIOException | IllegalArgumentException fault) {
       String reason = fault instanceof IOException io ? IoErrors.reason(io) : fault.getMessage();
       throw new IllegalArgumentException(

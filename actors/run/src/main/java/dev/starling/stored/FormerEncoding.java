@@ -9,11 +9,10 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.ModelJson;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Recovers the code page in which a release up to 0.7.0 read a run's table. Those releases also
@@ -51,13 +50,9 @@ public final class FormerEncoding {
 
   private static RunDescription withSpellingsOfModel(
       RunDirectory directory, RunDescription run, TextFile text) {
-    try {
-      TextFile former =
-          text.decodedFor(ModelJson.read(Files.readString(directory.modelDescription())).data());
-      return former.charset().equals(text.charset()) ? run : with(run, former.charset().name());
-    } catch (IOException error) {
-      throw new UncheckedIOException(error);
-    }
+    String json = Uncheck.get(() -> Files.readString(directory.modelDescription()));
+    TextFile former = text.decodedFor(ModelJson.read(json).data());
+    return former.charset().equals(text.charset()) ? run : with(run, former.charset().name());
   }
 
   private static RunDescription with(RunDescription run, String encoding) {

@@ -32,7 +32,7 @@ public final class RunMigration {
   private static final int BEHAVIOUR_OF_0_7 = 8;
   private static final String READING_OF_0_7 = "7";
 
-  /** What a run did before each of these keys existed. */
+  /** The value of each key for a run that was stored before the key existed. */
   private static final Map<Key<?>, String> ABSENT =
       Map.ofEntries(
           Map.entry(Keys.READING, "1"),

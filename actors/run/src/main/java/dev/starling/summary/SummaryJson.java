@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Converts a {@link RunSummary} to and from the text of {@code summary.json}, and a {@link
@@ -36,7 +37,7 @@ public final class SummaryJson {
 
   /** Returns indented JSON in the documented key order, with a final newline. */
   public static String write(RunSummary summary) {
-    return write(WRITER, tree(summary)) + "\n";
+    return Uncheck.get(() -> WRITER.writeValueAsString(tree(summary))) + "\n";
   }
 
   public static JsonNode tree(RunSummary summary) {
@@ -58,15 +59,7 @@ public final class SummaryJson {
   public static String write(ModelScore score, Map<String, Record> sections) {
     ObjectNode tree = MAPPER.valueToTree(score);
     sections.forEach((key, section) -> tree.set(key, MAPPER.valueToTree(section)));
-    return write(MAPPER.writer(), tree);
-  }
-
-  private static String write(ObjectWriter writer, Object written) {
-    try {
-      return writer.writeValueAsString(written);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a result that has no JSON: " + written, e);
-    }
+    return Uncheck.get(() -> MAPPER.writeValueAsString(tree));
   }
 
   /**

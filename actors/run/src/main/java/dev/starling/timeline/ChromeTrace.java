@@ -6,9 +6,11 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
  * Formats a trace in Chrome's trace event format, which Perfetto opens: a header, one event per
  * line, and a trailer that closes the JSON. Times are in microseconds with three decimals.
  *
+ * @param process the process id, which distinguishes the traces of several processes
+ * @param text the output buffer
  * @see <a href="https://perfetto.dev/docs/getting-started/other-formats">Perfetto on the format</a>
  */
-final class ChromeTrace {
+record ChromeTrace(long process, StringBuilder text) {
   /** The prefix of the line that ends the event list. */
   static final String END_OF_EVENTS = "]";
 
@@ -16,18 +18,6 @@ final class ChromeTrace {
 
   /** The pseudo-thread that shows gaps; above all real thread numbers. */
   private static final int GAPS = 1 << 30;
-
-  private final long process;
-  private final StringBuilder text;
-
-  /**
-   * @param process the process id, which distinguishes the traces of several processes
-   * @param text the output buffer
-   */
-  ChromeTrace(long process, StringBuilder text) {
-    this.process = process;
-    this.text = text;
-  }
 
   void head(String processName) {
     text.append("{\"displayTimeUnit\":\"ms\",\"traceEvents\":[\n");

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.agrona.IoUtil;
 
 /**
  * Merges the traces of several processes on one machine. Their clocks share an origin, and their
@@ -35,7 +36,8 @@ public final class JoinedTraces {
     } catch (IOException fault) {
       throw new UncheckedIOException("cannot write the timeline " + whole + ": " + fault, fault);
     }
-    written.forEach(JoinedTraces::remove);
+    // A leftover file is harmless: its events are in the merged trace.
+    written.forEach(part -> IoUtil.delete(part.toFile(), true));
   }
 
   /** Copies the event lines, which lie between the header line and the trailer line. */
@@ -49,14 +51,6 @@ public final class JoinedTraces {
         into.write(before + line);
         before = "\n";
       }
-    }
-  }
-
-  private static void remove(Path part) {
-    try {
-      Files.delete(part);
-    } catch (IOException stays) {
-      // The leftover file is harmless: its events are in the merged trace.
     }
   }
 }

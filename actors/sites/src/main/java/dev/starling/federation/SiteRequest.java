@@ -3,11 +3,11 @@ package dev.starling.federation;
 import dev.starling.config.RunConfig;
 import dev.starling.config.SiteConfig;
 import dev.starling.data.DataSchema;
+import dev.starling.data.Digests;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.model.ColumnEmbedding;
 import dev.starling.model.ModelTraits;
-import dev.starling.policy.AuditLog;
 import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.RunKeys;
@@ -18,7 +18,6 @@ import dev.starling.saved.ModelDescription;
 import dev.starling.saved.ModelJson;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -146,7 +145,7 @@ public record SiteRequest(
   public String startDigest() {
     return start.length == 0 || embeddings.isEmpty()
         ? digest(start)
-        : AuditLog.sha256((digest(start) + embeddings).getBytes(StandardCharsets.UTF_8));
+        : Digests.sha256(digest(start) + embeddings);
   }
 
   /** Returns whether the user has asked for the model {@code tabular}. */
@@ -187,7 +186,7 @@ public record SiteRequest(
   public static String digest(float[] theta) {
     ByteBuffer bytes = ByteBuffer.allocate(theta.length * Float.BYTES);
     bytes.asFloatBuffer().put(theta);
-    return AuditLog.sha256(bytes.array());
+    return Digests.sha256(bytes.array());
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.starling.site;
 
+import dev.starling.data.Digests;
 import dev.starling.federation.SiteRequest;
-import dev.starling.policy.AuditLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +87,6 @@ final class EndedRuns {
 
   private static Ended ended(RunFiles.Header header, SavedRun saved) {
     boolean isPrivate = header.describe().privacy().isEnabled();
-    return new Ended(header.request(), AuditLog.sha256(header.ticket()), isPrivate, saved);
+    return new Ended(header.request(), Digests.sha256(header.ticket()), isPrivate, saved);
   }
 }

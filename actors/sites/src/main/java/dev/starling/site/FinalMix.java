@@ -1,11 +1,10 @@
 package dev.starling.site;
 
+import dev.starling.data.Digests;
 import dev.starling.federation.AddedKey;
 import dev.starling.federation.SiteRequest;
-import dev.starling.policy.AuditLog;
 import dev.starling.policy.PolicyRule;
 import dev.starling.summary.ConsensusSummary;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -111,7 +110,7 @@ public record FinalMix(
   /** Returns the hash by which a vote names this mean. */
   String sha256() {
     String parts = SiteRequest.digest(theta) + " " + modelsDiffer + " " + String.join("\n", sites);
-    return AuditLog.sha256(parts.getBytes(StandardCharsets.UTF_8));
+    return Digests.sha256(parts);
   }
 
   /**

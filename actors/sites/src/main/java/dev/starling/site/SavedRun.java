@@ -1,5 +1,6 @@
 package dev.starling.site;
 
+import dev.starling.data.Digests;
 import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.federation.AddedKey;
 import dev.starling.federation.Participation;
@@ -8,9 +9,7 @@ import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteRequest;
 import dev.starling.federation.TestScore;
-import dev.starling.policy.AuditLog;
 import io.soabase.recordbuilder.core.RecordBuilder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -105,7 +104,7 @@ record SavedRun(
             + snapshots.stream()
                 .map(each -> SiteRequest.digest(each.theta()))
                 .collect(Collectors.joining());
-    return AuditLog.sha256(hashes.getBytes(StandardCharsets.UTF_8));
+    return Digests.sha256(hashes);
   }
 
   /** Returns the lines of the site's own reports. */

@@ -1,5 +1,6 @@
 package dev.starling.site;
 
+import dev.starling.data.Digests;
 import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.data.preprocessing.TableHistograms;
 import dev.starling.data.schema.AgreedSchema;
@@ -12,7 +13,6 @@ import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteRequest;
 import dev.starling.federation.SiteTraining;
 import dev.starling.federation.TestScore;
-import dev.starling.policy.AuditLog;
 import dev.starling.policy.PolicyRule;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.Release;
@@ -99,7 +99,7 @@ final class SiteAnswers {
 
   private void admit(String purpose, String event, String submitter, SiteRequest request) {
     requireApproval(purpose, submitter, request);
-    String requestId = AuditLog.sha256(SiteCodec.write(request));
+    String requestId = Digests.sha256(SiteCodec.write(request));
     site.audit().requested(event, request.runId(), requestId, submitter);
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.site;
 
+import dev.starling.data.Digests;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SiteTables;
 import dev.starling.data.table.format.PartFolder;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * The port to a site's files. A file is named by its path below the site's directory, with "/" as
- * the separator. Every method throws an {@link UncheckedIOException} if the disk fails.
+ * the separator. Every method throws an {@link java.io.UncheckedIOException} if the disk fails.
  * Implementations must be thread-safe.
  */
 public interface SiteDisk {
@@ -68,7 +69,7 @@ public interface SiteDisk {
                     .filter(Files::isRegularFile)
                     .map(
                         file ->
-                            AuditLog.sha256(file)
+                            Digests.sha256(file)
                                 + "  "
                                 + table.getFileName().resolve(table.relativize(file))
                                 + "\n"))

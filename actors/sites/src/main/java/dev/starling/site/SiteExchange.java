@@ -118,11 +118,6 @@ final class SiteExchange implements ExchangeHost, AutoCloseable {
   }
 
   @Override
-  public void onSent(int peer) {
-    // The learner's counters have all that a site reports.
-  }
-
-  @Override
   public void deliver(ExchangeFrame frame) {
     host.onFrame(frame, runNs);
   }
@@ -130,12 +125,6 @@ final class SiteExchange implements ExchangeHost, AutoCloseable {
   @Override
   public void deliverToOwn(ExchangeFrame frame) {
     deliver(frame);
-  }
-
-  /** Makes quantizing seem free. A site's link serves other work too, however fast it is. */
-  @Override
-  public long cpuNs() {
-    return 0;
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.agrona.CloseHelper;
 
 /**
  * The whole behaviour of one site: questions and messages go in, and the effects come out through
@@ -355,8 +356,6 @@ public final class SiteProtocol implements AutoCloseable {
   /** Saves the site's progress in its run, and frees its learner. */
   @Override
   public void close() {
-    if (run != null) {
-      run.close();
-    }
+    CloseHelper.close(run);
   }
 }

@@ -4,6 +4,8 @@ import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.NodeDemand;
 import dev.starling.gossiprate.NodeMeasurements;
 import dev.starling.learning.Learner;
+import dev.starling.learning.exchange.ExchangeFrame;
+import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.push.LagSampler;
@@ -131,9 +133,12 @@ final class SitePushes implements AutoCloseable {
     if (count < 0 || push.offset() > learner.parameters().length() - count) {
       return;
     }
+    ExchangeFrame frame =
+        new ExchangeFrame()
+            .aim(source.slot, learner.id(), push.sequence(), push.version(), push.integral());
     if (push.offset() == 0) {
-      FrameView versions =
-          PushFrame.ofVersions(push, source.slot, learner.id(), slices.columns(push));
+      long[] columns = slices.columns(push);
+      FrameView versions = frame.carry(FrameKind.PUSH_VERSIONS, columns, 0, columns.length);
       LagSampler.sample(versions, learner.versions(), true, measured);
       if (NodeDemand.isValid(push.demand())) {
         measured.addDemand(push.demand());
@@ -143,7 +148,7 @@ final class SitePushes implements AutoCloseable {
     ParameterVector own = learner.state().isActive() ? learner.parameters() : null;
     quantizer.decode(words.get(), own, push.offset(), decoded);
     view.wrap(decoded, 0, count);
-    host.onFrame(PushFrame.ofParameters(push, source.slot, learner.id(), view), learnerNs);
+    host.onFrame(frame.carry(FrameKind.PUSH_PARAMETERS, push.offset(), view), learnerNs);
   }
 
   @Override

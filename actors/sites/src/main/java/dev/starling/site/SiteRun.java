@@ -1,11 +1,11 @@
 package dev.starling.site;
 
+import dev.starling.data.Digests;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteRequest;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.learning.settings.OptimizerSettings;
-import dev.starling.policy.AuditLog;
 import dev.starling.policy.RefusedException;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
@@ -110,7 +110,7 @@ final class SiteRun implements AutoCloseable {
 
     this.admitted = admitted.orElse(null);
     request = header.request();
-    ticketSha256 = AuditLog.sha256(header.ticket());
+    ticketSha256 = Digests.sha256(header.ticket());
     splitSeed = saved.splitSeed() == 0 ? site.seeds().getAsLong() : saved.splitSeed();
     reading = saved.reading();
     this.saved = saved.withSplitSeed(splitSeed);

@@ -3,6 +3,7 @@ package dev.starling.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.starling.data.Digests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ class AuditLogTest {
   @Test
   void shouldHashAFileAsSha256sumDoes() throws IOException {
     // The one-block example of FIPS 180-2.
-    assertThat(AuditLog.sha256(Files.writeString(site.resolve("train.csv"), "abc")))
+    assertThat(Digests.sha256(Files.writeString(site.resolve("train.csv"), "abc")))
         .isEqualTo("ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad");
   }
 

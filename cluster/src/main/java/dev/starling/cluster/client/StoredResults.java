@@ -19,22 +19,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads what the reachable nodes store of one run, and skips a silent node. All methods block. */
-public final class StoredResults {
-  private final ClusterClient client;
-  private final Serialization serialization;
-  private final List<ActorRef<ReporterMessage>> nodes;
-  private final String runId;
-
-  StoredResults(
-      ClusterClient client,
-      Serialization serialization,
-      List<ActorRef<ReporterMessage>> nodes,
-      String runId) {
-    this.client = client;
-    this.serialization = serialization;
-    this.nodes = nodes;
-    this.runId = runId;
-  }
+public record StoredResults(
+    ClusterClient client,
+    Serialization serialization,
+    List<ActorRef<ReporterMessage>> nodes,
+    String runId) {
 
   /** Returns each node's version of a file; the stream downloads them one by one. */
   public Stream<byte[]> copiesOf(String name) {

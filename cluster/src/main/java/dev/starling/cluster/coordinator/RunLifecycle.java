@@ -63,7 +63,7 @@ final class RunLifecycle {
   /** The run time for which a timer is pending; NaN without one. */
   private double awaitedSeconds = Double.NaN;
 
-  /** Who has stopped the run; empty unless that was somebody other than the owner. */
+  /** The user who has stopped the run; empty unless that user is not the owner. */
   private String stoppedBy = "";
 
   /** Null until the run is over. */

@@ -7,12 +7,9 @@ import dev.starling.data.SourceSpec;
 import dev.starling.python.PythonCode;
 import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelFinder;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,7 +82,7 @@ final class Attachments {
       Map<String, Path> same = new TreeMap<>();
       for (FileMessage.FileEntry entry : listed) {
         Path file = own.get(entry.name());
-        if (file == null || !sha256(file).equals(entry.sha256())) {
+        if (file == null || !Digests.sha256(file).equals(entry.sha256())) {
           return Optional.empty();
         }
         same.put(entry.name(), file);
@@ -93,16 +90,6 @@ final class Attachments {
       return Optional.of(same);
     } catch (DataException | UncheckedIOException unusable) {
       return Optional.empty();
-    }
-  }
-
-  static String sha256(Path file) {
-    try {
-      MessageDigest digest = Digests.sha256();
-      Digests.update(digest, file);
-      return HexFormat.of().formatHex(digest.digest());
-    } catch (IOException error) {
-      throw new UncheckedIOException("cannot read " + file + ": " + error, error);
     }
   }
 

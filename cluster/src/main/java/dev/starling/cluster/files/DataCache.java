@@ -9,18 +9,16 @@ import dev.starling.saved.IoErrors;
 import dev.starling.summary.NumberFormats;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
-import java.security.MessageDigest;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.SystemEpochClock;
@@ -174,11 +172,9 @@ public record DataCache(Path root, String owner, long maxBytes) {
   }
 
   private static String keyOf(List<FileEntry> listing) {
-    MessageDigest digest = Digests.sha256();
-    listing.forEach(
-        file ->
-            digest.update(
-                (file.sha256() + "  " + file.name() + "\n").getBytes(StandardCharsets.UTF_8)));
-    return HexFormat.of().formatHex(digest.digest());
+    return Digests.sha256(
+        listing.stream()
+            .map(file -> file.sha256() + "  " + file.name() + "\n")
+            .collect(Collectors.joining()));
   }
 }

@@ -20,6 +20,7 @@ import dev.starling.cluster.files.FileMessage.ReadFile;
 import dev.starling.cluster.files.FileMessage.SharedData;
 import dev.starling.cluster.files.FileMessage.SurveyCheckpoints;
 import dev.starling.cluster.files.FileMessage.SurveyPage;
+import dev.starling.data.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -127,9 +128,7 @@ final class FileServer {
   /** Serves these files by name, in place of an earlier run's. */
   void attach(String runId, Map<String, Path> files) {
     digests =
-        files.values().stream()
-            .distinct()
-            .collect(Collectors.toMap(file -> file, Attachments::sha256));
+        files.values().stream().distinct().collect(Collectors.toMap(file -> file, Digests::sha256));
     attachmentsByRun = Map.of(runId, files);
   }
 

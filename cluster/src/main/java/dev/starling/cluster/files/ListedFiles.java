@@ -1,6 +1,7 @@
 package dev.starling.cluster.files;
 
 import dev.starling.cluster.files.FileMessage.FileEntry;
+import dev.starling.data.Digests;
 import dev.starling.data.LoadProgress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ record ListedFiles(List<FileEntry> listing, Map<String, Path> paths) {
                         file.getKey(),
                         file.getValue().toFile().length(),
                         0,
-                        Attachments.sha256(file.getValue())))
+                        Digests.sha256(file.getValue())))
             .toList(),
         paths);
   }
@@ -50,6 +51,6 @@ record ListedFiles(List<FileEntry> listing, Map<String, Path> paths) {
         && Files.isRegularFile(file)
         && Files.isReadable(file)
         && file.toFile().length() == entry.bytes()
-        && Attachments.sha256(file).equals(entry.sha256());
+        && Digests.sha256(file).equals(entry.sha256());
   }
 }

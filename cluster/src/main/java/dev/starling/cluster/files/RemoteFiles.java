@@ -17,6 +17,7 @@ import dev.starling.cluster.files.FileMessage.ReadFile;
 import dev.starling.cluster.files.FileMessage.Store;
 import dev.starling.cluster.files.FileMessage.SurveyCheckpoints;
 import dev.starling.cluster.files.FileMessage.SurveyPage;
+import dev.starling.data.Digests;
 import dev.starling.data.LoadProgress;
 import dev.starling.platform.Platform;
 import java.io.IOException;
@@ -140,7 +141,7 @@ record RemoteFiles(String name, UnaryOperator<FileMessage> server) {
         try (OutputStream out = Files.newOutputStream(partial)) {
           copy(set, file, out, progress);
         }
-        if (!file.sha256().isEmpty() && !file.sha256().equals(Attachments.sha256(partial))) {
+        if (!file.sha256().isEmpty() && !file.sha256().equals(Digests.sha256(partial))) {
           throw failure(file.name() + " changed while it was being copied");
         }
         Platform.current().replace(partial, target);

@@ -10,20 +10,13 @@ import org.agrona.MutableDirectBuffer;
  */
 public interface FrameWatch {
   /** A no-op hook. */
-  FrameWatch NONE =
-      new FrameWatch() {
-        @Override
-        public void onWritten(long address, int bytes) {}
-
-        @Override
-        public void onMixed(long address, int bytes) {}
-      };
+  FrameWatch NONE = new FrameWatch() {};
 
   /** Called after outgoing parameters were written at {@code address}. */
-  void onWritten(long address, int bytes);
+  default void onWritten(long address, int bytes) {}
 
   /** Called before the parameters at {@code address} are mixed. */
-  void onMixed(long address, int bytes);
+  default void onMixed(long address, int bytes) {}
 
   /** Returns the buffer to write a frame to: {@code claimed}, unless a test interposes a copy. */
   default MutableDirectBuffer room(MutableDirectBuffer claimed) {

@@ -145,9 +145,6 @@ final class MemberLinks implements FrameRun, FrameRun.Taker, FrameRun.Exchanges,
   }
 
   @Override
-  public void onWritten(long address, int bytes) {}
-
-  @Override
   public void onMixed(long address, int bytes) {
     bytesReceived += bytes;
   }

@@ -20,18 +20,8 @@ import org.slf4j.LoggerFactory;
  * A node's media driver and data plane. A standalone node embeds its driver; a node of a multi-node
  * cluster uses its machine's shared driver.
  */
-final class NodeTransport implements AutoCloseable {
+record NodeTransport(NodeDriver driver, DataPlane plane, Route route) implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeTransport.class);
-
-  private final NodeDriver driver;
-  private final DataPlane plane;
-  private final Route route;
-
-  private NodeTransport(NodeDriver driver, DataPlane plane, Route route) {
-    this.driver = driver;
-    this.plane = plane;
-    this.route = route;
-  }
 
   /**
    * Opens the data plane of a node, with an embedded or a shared driver.
@@ -95,14 +85,6 @@ final class NodeTransport implements AutoCloseable {
         settings.lanes(),
         settings.mtu(),
         SystemNanoClock.INSTANCE);
-  }
-
-  DataPlane plane() {
-    return plane;
-  }
-
-  Route route() {
-    return route;
   }
 
   String aeronDirectory() {

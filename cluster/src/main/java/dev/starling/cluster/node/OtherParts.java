@@ -29,31 +29,18 @@ import java.util.stream.Collectors;
 /**
  * Queries other nodes for their members through a {@link ClusterClient}, because Akka delivers no
  * messages between members that have lost each other. The methods block for seconds. Thread-safe.
+ *
+ * @param coordinator the run coordinator of this part of the cluster
  */
-final class OtherParts {
+record OtherParts(
+    NodeSettings settings,
+    ActorSystem<?> system,
+    ActorRef<CoordinatorMessage> coordinator,
+    Membership membership) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** Times {@link #TIMEOUT}, longer than the failover of a coordinator whose node was lost. */
   private static final int MAX_TRIES = 5;
-
-  private final NodeSettings settings;
-  private final ActorSystem<?> system;
-  private final ActorRef<CoordinatorMessage> coordinator;
-  private final Membership membership;
-
-  /**
-   * @param coordinator the run coordinator of this part of the cluster
-   */
-  OtherParts(
-      NodeSettings settings,
-      ActorSystem<?> system,
-      ActorRef<CoordinatorMessage> coordinator,
-      Membership membership) {
-    this.settings = settings;
-    this.system = system;
-    this.coordinator = coordinator;
-    this.membership = membership;
-  }
 
   /** Returns the addresses of all nodes that {@code node} counts as its cluster. */
   Set<String> membersAround(HostPort node) {

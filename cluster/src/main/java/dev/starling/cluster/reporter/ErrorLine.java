@@ -10,6 +10,7 @@ import dev.starling.data.UnknownDataException;
 import dev.starling.python.PythonException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** Formats an exception as one line for users. */
 final class ErrorLine {
@@ -39,11 +40,10 @@ final class ErrorLine {
   /** Returns the text that other machines may be told; empty if {@code fault} declares none. */
   static Optional<String> shareable(Throwable fault) {
     Throwable cause = unwrapped(fault);
-    for (Throwable each = cause; each != null; each = each.getCause()) {
-      if (each instanceof PythonException) {
-        // The node runs the submitter's code, which could send whatever a traceback may quote.
-        return Optional.of(each.getMessage());
-      }
+    PythonException python = ExceptionUtils.throwableOfType(cause, PythonException.class);
+    if (python != null) {
+      // The node runs the submitter's code, which could send whatever a traceback may quote.
+      return Optional.of(python.getMessage());
     }
     // The JVM and the transport write these messages, and neither reads the files of a run.
     boolean isOfMachine = cause instanceof OutOfMemoryError || cause instanceof DataPlaneException;

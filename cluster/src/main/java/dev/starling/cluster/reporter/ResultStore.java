@@ -49,6 +49,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import org.apache.commons.io.function.IORunnable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,10 +87,6 @@ public final class ResultStore {
   private MetricsCsv curve;
 
   private record Unwritten(StoredOutcome outcome, CompletableFuture<Boolean> released) {}
-
-  private interface Operation {
-    void run() throws IOException;
-  }
 
   /**
    * Opens the store until {@code system} terminates.
@@ -318,7 +315,7 @@ public final class ResultStore {
         });
   }
 
-  private void submit(Operation operation) {
+  private void submit(IORunnable operation) {
     thread.execute(
         () -> {
           try {

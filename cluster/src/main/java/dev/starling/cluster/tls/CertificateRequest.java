@@ -1,5 +1,6 @@
 package dev.starling.cluster.tls;
 
+import dev.starling.data.Digests;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -8,12 +9,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.interfaces.RSAPublicKey;
 import java.security.spec.RSAPublicKeySpec;
-import java.util.HexFormat;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.operator.ContentSigner;
@@ -94,12 +93,8 @@ public record CertificateRequest(Subject subject, RSAPublicKey key) {
 
   /** Returns the first 128 bits of the key's SHA-256, to be compared over a second channel. */
   public String fingerprint() {
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
-      return HexFormat.of().formatHex(hash, 0, FINGERPRINT_BYTES).replaceAll("(.{4})(?!$)", "$1-");
-    } catch (GeneralSecurityException absent) {
-      throw new IllegalStateException("every JDK has SHA-256", absent);
-    }
+    String digits = Digests.sha256(key.getEncoded()).substring(0, 2 * FINGERPRINT_BYTES);
+    return digits.replaceAll("(.{4})(?!$)", "$1-");
   }
 
   static KeyPair newKeyPair() {

@@ -3,15 +3,15 @@ package dev.starling.sim.experiment;
 import dev.starling.config.RunConfigException;
 import dev.starling.data.text.CommaLine;
 import dev.starling.platform.Platform;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.starling.rundir.RecordedLines;
+import dev.starling.saved.IoErrors;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.apache.commons.io.function.IORunnable;
 
 /**
  * A CSV file of an experiment that survives a kill: a truncated last line is ignored, and a rewrite
@@ -23,13 +23,8 @@ public record CsvLog(Path file, List<String> header, String remedy) {
 
   /** Returns the complete lines, including the stored header; empty if there is no file. */
   public List<String> lines() {
-    try {
-      // A kill may have cut the last line within a character, which readString would refuse.
-      String text = exists() ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
-      return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
-    }
+    String text = exists() ? RecordedLines.text(file) : "";
+    return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
   }
 
   public boolean exists() {
@@ -61,35 +56,24 @@ public record CsvLog(Path file, List<String> header, String remedy) {
 
   /** Appends rows, and creates the file if necessary. */
   public void append(List<List<String>> rows) {
-    try {
-      String text = (exists() ? "" : text(List.of(header))) + text(rows);
-      Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-    } catch (IOException e) {
-      throw unwritable(e);
-    }
+    String text = (exists() ? "" : text(List.of(header))) + text(rows);
+    write(
+        () -> Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
   }
 
   /** Replaces all rows. */
   public void replace(List<List<String>> rows) {
-    try {
-      Path fresh = file.resolveSibling(file.getFileName() + ".part");
-      Files.writeString(fresh, text(List.of(header)) + text(rows));
-      Platform.current().replace(fresh, file);
-    } catch (IOException e) {
-      throw unwritable(e);
-    }
+    Path fresh = file.resolveSibling(file.getFileName() + ".part");
+    write(() -> Files.writeString(fresh, text(List.of(header)) + text(rows)));
+    write(() -> Platform.current().replace(fresh, file));
   }
 
   /** Replaces all rows, or removes the file if there are none. */
   public void replaceOrRemove(List<List<String>> rows) {
-    if (!rows.isEmpty()) {
+    if (rows.isEmpty()) {
+      write(() -> Files.deleteIfExists(file));
+    } else {
       replace(rows);
-      return;
-    }
-    try {
-      Files.deleteIfExists(file);
-    } catch (IOException e) {
-      throw unwritable(e);
     }
   }
 
@@ -98,7 +82,7 @@ public record CsvLog(Path file, List<String> header, String remedy) {
     return rows.stream().map(row -> CommaLine.of(row) + "\n").collect(Collectors.joining());
   }
 
-  private UncheckedIOException unwritable(IOException e) {
-    return new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
+  private void write(IORunnable operation) {
+    IoErrors.run("cannot write " + file, operation);
   }
 }

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
 
 /** Samples a run on its measurement grid and computes its metrics at the end. Not thread-safe. */
 final class TrialObserver implements VirtualRunListener, AutoCloseable {
@@ -126,9 +127,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
 
   @Override
   public void close() {
-    if (target != null) {
-      target.close();
-    }
+    CloseHelper.close(target);
   }
 
   /** Returns the requested metrics, and the mean of each that a user's algorithm has recorded. */

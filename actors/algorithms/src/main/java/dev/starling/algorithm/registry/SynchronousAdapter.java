@@ -21,7 +21,7 @@ final class SynchronousAdapter extends RoundAlgorithm {
   SynchronousAdapter(
       AlgorithmSetup setup,
       Function<AlgorithmContext, ? extends SynchronousAlgorithm> constructor) {
-    super(setup);
+    super(setup, /* hasSchedule= */ true);
     context = new LearnerContext(setup);
     delegate = context.construct(constructor, this, this::vector);
     try {
@@ -47,11 +47,6 @@ final class SynchronousAdapter extends RoundAlgorithm {
             among,
             (theta, message) -> delegate.writeMessage(theta, message),
             (theta, message, average) -> delegate.onAverage(theta, average)));
-  }
-
-  @Override
-  public boolean hasSchedule() {
-    return true;
   }
 
   @Override

@@ -171,7 +171,7 @@ public final class PacingController implements NodeController {
     bits = choosesBits ? MIN_BITS : Float.SIZE;
   }
 
-  @Override
+  /** Returns the latest decision. */
   public NodeChoice choice() {
     return choice;
   }

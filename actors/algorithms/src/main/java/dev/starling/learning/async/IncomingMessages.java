@@ -5,6 +5,7 @@ import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.mixing.MixedModel;
 import dev.starling.version.Version;
+import org.agrona.CloseHelper;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
@@ -84,11 +85,7 @@ final class IncomingMessages implements AutoCloseable {
 
   @Override
   public void close() {
-    for (IncomingMessage slot : slots) {
-      if (slot != null) {
-        slot.close();
-      }
-    }
+    CloseHelper.closeAll(slots);
   }
 
   /** Returns a free slot, evicting the least recently used message if necessary. */

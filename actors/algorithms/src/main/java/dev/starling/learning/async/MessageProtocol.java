@@ -131,9 +131,7 @@ abstract class MessageProtocol implements GossipProtocol {
       sender.sendNext(effects);
       return Mixed.NOTHING;
     }
-    boolean isOfModel =
-        frame.kind() == FrameKind.MODEL_VERSIONS || frame.kind() == FrameKind.MODEL_PARAMETERS;
-    if (hasModel || !isOfModel || !whole.isFrom(frame.source())) {
+    if (hasModel || !whole.isAwaited(frame)) {
       return Mixed.NOTHING;
     }
     timeout.hear(nowNs);

@@ -1,5 +1,6 @@
 package dev.starling.learning.mixing;
 
+import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.PeerMessage;
@@ -39,9 +40,10 @@ public final class WholeModel {
     taken = 0;
   }
 
-  /** Whether {@code learner} is the expected sender. */
-  public boolean isFrom(int learner) {
-    return learner == donor;
+  /** Whether a frame holds versions or parameters of a model, and is from the expected sender. */
+  public boolean isAwaited(FrameView frame) {
+    return frame.source() == donor
+        && (frame.kind() == FrameKind.MODEL_VERSIONS || frame.kind() == FrameKind.MODEL_PARAMETERS);
   }
 
   public void forget() {

@@ -271,11 +271,7 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
 
   private Mixed takeWhole(FrameView frame, long nowNs, LearnerEffects effects) {
     lifecycle.hearOf(frame.pushSequence());
-    boolean isModel =
-        frame.kind() == FrameKind.MODEL_VERSIONS || frame.kind() == FrameKind.MODEL_PARAMETERS;
-    if (!isModel
-        || frame.pushSequence() != RoundSender.WHOLE_MODEL
-        || !whole.isFrom(frame.source())) {
+    if (frame.pushSequence() != RoundSender.WHOLE_MODEL || !whole.isAwaited(frame)) {
       return Mixed.NOTHING;
     }
     timeout.hear(nowNs);

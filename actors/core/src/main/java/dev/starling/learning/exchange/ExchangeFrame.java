@@ -6,9 +6,9 @@ import dev.starling.learning.message.ReusedFrame;
 import dev.starling.params.ParameterView;
 
 /**
- * A frame that a {@link MachineExchange} hands to its host. The payload is borrowed, and the object
- * is reused for each frame. Its session is 0, which no stream has, unless a simulated stream sets
- * it. Used by one thread.
+ * A frame that a {@link MachineExchange} hands to its host, or a site to its learner. The payload
+ * is borrowed, and the object is reused for each frame. Its session is 0, which no stream has,
+ * unless a simulated stream sets it. Used by one thread.
  */
 public final class ExchangeFrame extends ReusedFrame {
   private long[] versions;

@@ -26,7 +26,7 @@ public interface ExchangeHost {
   boolean send(ExchangeFrame frame);
 
   /** Reports that the last frame of a request or reply was sent. */
-  void onSent(int peer);
+  default void onSent(int peer) {}
 
   /** Hands a frame to every learner of this machine; may change the frame's target. */
   void deliver(ExchangeFrame frame);
@@ -34,6 +34,8 @@ public interface ExchangeHost {
   /** Hands a frame to its target, the learner of the exchange. */
   void deliverToOwn(ExchangeFrame frame);
 
-  /** Returns a clock for timing the quantizer; constant in virtual time. */
-  long cpuNs();
+  /** Returns a clock for timing the quantizer; by default constant, as in virtual time. */
+  default long cpuNs() {
+    return 0;
+  }
 }

@@ -21,7 +21,7 @@ record DirichletPartitioner(double alpha) implements Partitioner.Strategy {
   @Override
   public int[][] assign(DataSet train, int learners, RandomStream random) {
     int[][] assigned = new int[learners][0];
-    for (int[] members : classesOf(train, RowOrder.shuffled(train.size(), random))) {
+    for (int[] members : classesOf(train, random.permutation(train.size()))) {
       append(DirichletShares.cut(members, learners, alpha, random), assigned);
     }
     return assigned;

@@ -23,7 +23,7 @@ record EqualDirichletPartitioner(double alpha) implements Partitioner.Strategy {
 
   @Override
   public int[][] assign(DataSet train, int learners, RandomStream random) {
-    int[][] samples = RowOrder.pieces(RowOrder.shuffled(train.size(), random), learners);
+    int[][] samples = RowOrder.pieces(random.permutation(train.size()), learners);
     int[][] assigned = new int[learners][];
     for (int first = 0; first < learners; first += GROUP_LEARNERS) {
       int count = Math.min(GROUP_LEARNERS, learners - first);

@@ -103,7 +103,7 @@ public final class Partitioners {
   }
 
   private static int[][] iid(DataSet train, int learners, RandomStream random) {
-    return RowOrder.pieces(RowOrder.shuffled(train.size(), random), learners);
+    return RowOrder.pieces(random.permutation(train.size()), learners);
   }
 
   private static int[][] ranges(DataSet train, int learners, RandomStream unused) {
@@ -112,7 +112,7 @@ public final class Partitioners {
 
   private static Partitioner.Strategy quantitySkew(double alpha) {
     return (train, learners, random) ->
-        DirichletShares.cut(RowOrder.shuffled(train.size(), random), learners, alpha, random);
+        DirichletShares.cut(random.permutation(train.size()), learners, alpha, random);
   }
 
   private static Partitioner copies(String spec, String argument) {

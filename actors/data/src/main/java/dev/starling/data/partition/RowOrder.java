@@ -10,15 +10,9 @@ import java.util.stream.IntStream;
 final class RowOrder {
   private RowOrder() {}
 
-  static int[] shuffled(int size, RandomStream random) {
-    int[] rows = IntStream.range(0, size).toArray();
-    random.shuffle(rows);
-    return rows;
-  }
-
   /** Returns the rows by ascending target, with ties in random order. */
   static int[] byTarget(DataSet data, RandomStream random) {
-    return by(data::target, shuffled(data.size(), random));
+    return by(data::target, random.permutation(data.size()));
   }
 
   /** Returns the rows by ascending first feature, with ties in their original order. */

@@ -58,8 +58,7 @@ public final class HoldOut {
 
   /** Shuffles the samples, and gives each the set of its rank. */
   private static byte[] marked(int size, long seed, IntUnaryOperator setOfRank) {
-    int[] order = IntStream.range(0, size).toArray();
-    RandomStream.named(seed, "split", 0).shuffle(order);
+    int[] order = RandomStream.named(seed, "split", 0).permutation(size);
     byte[] parts = new byte[size];
     for (int rank = 0; rank < size; rank++) {
       parts[order[rank]] = (byte) setOfRank.applyAsInt(rank);

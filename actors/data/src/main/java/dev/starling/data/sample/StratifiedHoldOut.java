@@ -42,8 +42,7 @@ public record StratifiedHoldOut(String name, long seed, boolean validates, boole
   public byte[] stratified(int[] clients, int[] classes) {
     int size = clients.length;
     RandomStream random = RandomStream.named(seed, "split", 0);
-    int[] shuffled = IntStream.range(0, size).toArray();
-    random.shuffle(shuffled);
+    int[] shuffled = random.permutation(size);
     int[] order = sortedBy(clients, sortedBy(classes, shuffled));
     BitSet kept = new BitSet();
     keepOneOfEach(clients, shuffled, kept);

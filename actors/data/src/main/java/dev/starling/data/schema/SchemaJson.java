@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Reads and writes schema files. The format is that of {@code features} and {@code target} in
@@ -136,11 +137,7 @@ public final class SchemaJson {
   }
 
   private static String line(ObjectNode entry) {
-    try {
-      return ONE_LINE.writeValueAsString(entry);
-    } catch (JsonProcessingException error) {
-      throw new IllegalStateException("cannot write a schema as JSON", error);
-    }
+    return Uncheck.get(() -> ONE_LINE.writeValueAsString(entry));
   }
 
   /**

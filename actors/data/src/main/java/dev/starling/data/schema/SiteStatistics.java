@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * The statistics of a site's training table, from which {@link SchemaMerge} derives a schema. A
@@ -42,11 +43,7 @@ public record SiteStatistics(
   }
 
   public String toJson() {
-    try {
-      return SchemaJson.MAPPER.writeValueAsString(this);
-    } catch (JsonProcessingException error) {
-      throw new IllegalStateException("cannot write a site's statistics as JSON", error);
-    }
+    return Uncheck.get(() -> SchemaJson.MAPPER.writeValueAsString(this));
   }
 
   /**

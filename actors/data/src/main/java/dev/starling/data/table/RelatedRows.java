@@ -227,7 +227,7 @@ public final class RelatedRows {
     return (double) groups.length * groups.length >= min * squares;
   }
 
-  /** Judges by the rows that have a time, which must be the majority. */
+  /** Uses only the rows that have a time, which must be the majority. */
   private boolean givesTargetAway(double[] times) {
     // Rows of one time are taken in random order, because the file may be sorted by the target.
     double[] sorted = Arrays.stream(times).sorted().toArray();

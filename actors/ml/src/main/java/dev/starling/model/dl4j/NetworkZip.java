@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.io.function.Uncheck;
 import org.deeplearning4j.nn.api.Model;
 import org.deeplearning4j.util.ModelSerializer;
 import org.nd4j.linalg.dataset.api.preprocessor.DataNormalization;
@@ -22,11 +23,7 @@ public final class NetworkZip {
   /** Serializes a network in memory without its updater. */
   public static byte[] of(Model network) {
     ByteArrayOutputStream zip = new ByteArrayOutputStream();
-    try {
-      ModelSerializer.writeModel(network, zip, false);
-    } catch (IOException error) {
-      throw new UncheckedIOException("the network cannot be written", error);
-    }
+    Uncheck.run(() -> ModelSerializer.writeModel(network, zip, false));
     return zip.toByteArray();
   }
 

@@ -3,11 +3,10 @@ package dev.starling.model.dl4j;
 import dev.starling.data.DataSchema;
 import dev.starling.data.Scale;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.dataset.api.preprocessor.DataNormalization;
 import org.nd4j.linalg.dataset.api.preprocessor.NormalizerMinMaxScaler;
@@ -44,11 +43,7 @@ final class NormalizerExport {
 
   static byte[] serialized(DataNormalization normalizer) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try {
-      NormalizerSerializer.getDefault().write(normalizer, bytes);
-    } catch (IOException error) {
-      throw new UncheckedIOException("the normalizer cannot be written", error);
-    }
+    Uncheck.run(() -> NormalizerSerializer.getDefault().write(normalizer, bytes));
     return bytes.toByteArray();
   }
 

@@ -30,6 +30,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.agrona.concurrent.SystemNanoClock;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /**
  * Collects this machine's {@link MachineFacts} and changes nothing. Unreadable values are empty.
@@ -105,10 +106,7 @@ public final class MachineReader {
       vector.array();
       return new Natives(OptionalInt.of(Kernels.blasThreads()), kernels, "", NativeCache.read());
     } catch (LinkageError | RuntimeException fault) {
-      Throwable root = fault;
-      while (root.getCause() != null) {
-        root = root.getCause();
-      }
+      Throwable root = ExceptionUtils.getRootCause(fault);
       return new Natives(
           OptionalInt.empty(), "", String.valueOf(root.getMessage()), NativeCache.read());
     }

@@ -11,6 +11,7 @@ import dev.starling.platform.ProcessProgress;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +33,10 @@ public final class LocalJvm {
   private final String name;
   private final Process process;
   private final Path log;
+
+  /** Ignores the errors that follow the exit of the process, which {@link #whenExited} reports. */
+  private final PrintWriter commands;
+
   private final ProcessProgress progress;
   private final CompletableFuture<HostPort> ready = new CompletableFuture<>();
   private final CompletableFuture<Void> logged = new CompletableFuture<>();
@@ -40,6 +45,7 @@ public final class LocalJvm {
     this.name = name;
     this.process = process;
     this.log = log;
+    commands = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
     progress = new ProcessProgress(process.toHandle());
   }
 
@@ -125,21 +131,12 @@ public final class LocalJvm {
 
   /** Sends a command of {@link LocalParent}. */
   void tell(String command) {
-    try {
-      process.getOutputStream().write((command + "\n").getBytes(StandardCharsets.UTF_8));
-      process.getOutputStream().flush();
-    } catch (IOException gone) {
-      // The process has exited, which whenExited reports.
-    }
+    commands.println(command);
   }
 
   /** Closes the node's standard input, which makes it leave the cluster. */
   void askToEnd() {
-    try {
-      process.getOutputStream().close();
-    } catch (IOException gone) {
-      // The process has already exited.
-    }
+    commands.close();
   }
 
   /** Waits for the process to exit, and kills it after the timeout. */

@@ -5,13 +5,11 @@ import dev.starling.ops.text.FactList;
 import dev.starling.ops.text.FactTable;
 import dev.starling.ops.text.FactTable.Cell;
 import dev.starling.summary.NumberFormats;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Renders a report as one HTML file: a header, then sections. The file is self-contained, with
@@ -59,12 +57,8 @@ public final class HtmlPage {
   }
 
   private static String styleSheet() {
-    try (InputStream css = HtmlPage.class.getResourceAsStream("report.css")) {
-      Objects.requireNonNull(css, "report.css is not on the class path");
-      return new String(css.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read report.css: " + e.getMessage(), e);
-    }
+    return Uncheck.get(
+        () -> IOUtils.toString(HtmlPage.class.getResource("report.css"), StandardCharsets.UTF_8));
   }
 
   /** Ends the header or the last section, and begins a section; "" gives it no title. */

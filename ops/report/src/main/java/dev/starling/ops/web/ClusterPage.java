@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemEpochClock;
 
 /**
@@ -88,9 +89,7 @@ public final class ClusterPage implements AutoCloseable {
    * @param stop stops the run with the given id early, keeping its result
    */
   public void follow(Supplier<ClusterStatus> status, Consumer<String> stop) {
-    if (poll != null) {
-      poll.close();
-    }
+    CloseHelper.close(poll);
     poll = ClusterPoll.start(status, next -> show(next, stop), board::onSilence);
   }
 
@@ -135,9 +134,7 @@ public final class ClusterPage implements AutoCloseable {
 
   @Override
   public void close() {
-    if (poll != null) {
-      poll.close();
-    }
+    CloseHelper.close(poll);
     server.close();
   }
 

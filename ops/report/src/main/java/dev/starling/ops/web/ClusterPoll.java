@@ -2,7 +2,8 @@ package dev.starling.ops.web;
 
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.platform.Daemons;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -14,7 +15,8 @@ public final class ClusterPoll implements AutoCloseable {
   private final Supplier<ClusterStatus> cluster;
   private final Consumer<ClusterStatus> listener;
   private final Runnable onSilence;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(Daemons.named("web-nodes"));
 
   private ClusterPoll(
       Supplier<ClusterStatus> cluster, Consumer<ClusterStatus> listener, Runnable onSilence) {
@@ -30,39 +32,30 @@ public final class ClusterPoll implements AutoCloseable {
    * @param onSilence called on the polling thread when a poll fails, so that the last status is
    *     outdated
    */
+  @SuppressWarnings("FutureReturnValueIgnored") // A poll handles its own failure.
   public static ClusterPoll start(
       Supplier<ClusterStatus> cluster, Consumer<ClusterStatus> listener, Runnable onSilence) {
     ClusterPoll poll = new ClusterPoll(cluster, listener, onSilence);
-    Daemons.start("web-nodes", poll::ask);
+    poll.thread.scheduleWithFixedDelay(poll::ask, 0, 1, TimeUnit.SECONDS);
     return poll;
   }
 
   private void ask() {
     try {
-      do {
-        try {
-          ClusterStatus status = cluster.get();
-          if (!isClosed()) {
-            listener.accept(status);
-          }
-        } catch (RuntimeException silent) {
-          // Not logged: the run's own thread detects a lost cluster and tells the user.
-          if (!isClosed()) {
-            onSilence.run();
-          }
-        }
-      } while (!closed.await(1, TimeUnit.SECONDS));
-    } catch (InterruptedException ended) {
-      Thread.currentThread().interrupt();
+      ClusterStatus status = cluster.get();
+      if (!thread.isShutdown()) {
+        listener.accept(status);
+      }
+    } catch (RuntimeException silent) {
+      // Not logged: the run's own thread detects a lost cluster and tells the user.
+      if (!thread.isShutdown()) {
+        onSilence.run();
+      }
     }
-  }
-
-  private boolean isClosed() {
-    return closed.getCount() == 0;
   }
 
   @Override
   public void close() {
-    closed.countDown();
+    thread.shutdown();
   }
 }

@@ -23,19 +23,11 @@ import onnx.Onnx.TensorProto.DataType;
  * <p>Numeric inputs are doubles and are standardized in double precision, as in training: in
  * float32, years, amounts of money and other values with a large mean lose their differences.
  */
-final class FeatureNodes {
+record FeatureNodes(Graph graph, DataSchema data) {
   /** Name of the single input used when all columns are numeric and unnamed. */
   private static final String FEATURES = "features";
 
   private static final NumberText NUMBERS = NumberText.withAnyMinus(false);
-
-  private final Graph graph;
-  private final DataSchema data;
-
-  FeatureNodes(Graph graph, DataSchema data) {
-    this.graph = graph;
-    this.data = data;
-  }
 
   /**
    * Adds the inputs and the preprocessing nodes.

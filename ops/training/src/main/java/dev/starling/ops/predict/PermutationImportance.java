@@ -13,7 +13,6 @@ import dev.starling.random.RandomStream;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 
@@ -50,7 +49,7 @@ public final class PermutationImportance implements AutoCloseable {
       ModelSpec kind, float[] parameters, DataSchema schema, DataSet rows, long seed) {
     this.seed = seed;
     columns = schema.columns();
-    int[] order = permutation(rows.size(), RandomStream.named(seed, "importance-rows", 0));
+    int[] order = RandomStream.named(seed, "importance-rows", 0).permutation(rows.size());
     samples = rows.size() <= MAX_ROWS ? rows : rows.subset(Arrays.copyOf(order, MAX_ROWS));
     this.kind = kind;
     this.parameters = parameters;
@@ -141,7 +140,7 @@ public final class PermutationImportance implements AutoCloseable {
     }
 
     double shuffledLoss(int first, int end, RandomStream random) {
-      return lossOn(ColumnShuffle.apply(samples, first, end, permutation(samples.size(), random)));
+      return lossOn(ColumnShuffle.apply(samples, first, end, random.permutation(samples.size())));
     }
 
     double lossOn(DataSet rows) {
@@ -152,12 +151,6 @@ public final class PermutationImportance implements AutoCloseable {
     public void close() {
       CloseHelper.closeAll(batch, theta, model);
     }
-  }
-
-  private static int[] permutation(int size, RandomStream random) {
-    int[] order = IntStream.range(0, size).toArray();
-    random.shuffle(order);
-    return order;
   }
 
   private static Double finiteOrNull(double value) {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /**
  * An error as reported to the user: one line and an exit code, never a Java stack trace. The
@@ -27,7 +28,8 @@ public record Failure(ExitCode code, String line) {
       long heap = Runtime.getRuntime().maxMemory();
       return new Failure(ExitCode.ENVIRONMENT, HeapFullException.line(full, heap));
     }
-    UnsatisfiedLinkError unloaded = unloadedLibrary(fault);
+    UnsatisfiedLinkError unloaded =
+        ExceptionUtils.throwableOfType(fault, UnsatisfiedLinkError.class);
     if (unloaded != null) {
       return new Failure(
           ExitCode.ENVIRONMENT,
@@ -55,15 +57,6 @@ public record Failure(ExitCode code, String line) {
       fault = fault.getCause();
     }
     return fault;
-  }
-
-  /** Returns the failure to load a native library among the causes of {@code fault}, or null. */
-  private static UnsatisfiedLinkError unloadedLibrary(Throwable fault) {
-    Throwable cause = fault;
-    while (cause != null && !(cause instanceof UnsatisfiedLinkError)) {
-      cause = cause.getCause();
-    }
-    return (UnsatisfiedLinkError) cause;
   }
 
   /** Returns the out-of-memory error that {@code fault} is or was caused by, or null. */

@@ -4,8 +4,7 @@ import dev.starling.params.KernelSet;
 import dev.starling.params.OpenBlas;
 import dev.starling.params.Processor;
 import dev.starling.rundir.RecordedLines;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.starling.saved.IoErrors;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,13 +57,9 @@ public final class KernelRecord {
     if (RecordedLines.of(rows).size() >= 2) {
       return;
     }
-    try {
-      Files.createDirectories(rows.toAbsolutePath().getParent());
-      Files.writeString(rows.resolveSibling(EXPERIMENT_FILE), line());
-    } catch (IOException e) {
-      throw new UncheckedIOException(
-          "cannot write to " + rows.getParent() + ": " + e.getMessage(), e);
-    }
+    String failure = "cannot write to " + rows.getParent();
+    IoErrors.run(failure, () -> Files.createDirectories(rows.toAbsolutePath().getParent()));
+    IoErrors.run(failure, () -> Files.writeString(rows.resolveSibling(EXPERIMENT_FILE), line()));
   }
 
   /** Never returns a set that the processor cannot run, which would crash the JVM. */

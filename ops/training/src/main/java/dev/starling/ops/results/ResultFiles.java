@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -150,13 +151,10 @@ public final class ResultFiles {
    */
   public static void discard(RunDirectory directory, Throwable reason) {
     try {
-      Files.deleteIfExists(directory.metrics());
-      Files.deleteIfExists(directory.metricsColumns());
-      Files.deleteIfExists(directory.resume());
-      Files.deleteIfExists(directory.splitDescription());
-      Files.deleteIfExists(directory.splitRows());
-      Files.deleteIfExists(directory.modelDescription());
-      Files.deleteIfExists(directory.config());
+      List<Path> files = directory.filesOfStart();
+      for (int index = files.size() - 1; index >= 0; index--) {
+        Files.deleteIfExists(files.get(index));
+      }
     } catch (IOException fault) {
       reason.addSuppressed(fault);
     }

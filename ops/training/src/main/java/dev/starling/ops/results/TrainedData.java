@@ -6,18 +6,17 @@ import dev.starling.data.Deflated;
 import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
+import dev.starling.rundir.RecordedLines;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.StoredSplit;
 import dev.starling.saved.DataPlan;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Detects that a run's data have changed, by a fingerprint in its {@code versions.txt}. This
@@ -105,18 +104,14 @@ public final class TrainedData {
       return Optional.empty();
     }
     String fingerprint = inOneLine(DataFingerprint.of(now, true));
-    try (Stream<String> lines = Files.lines(versions)) {
-      return lines
-          .filter(line -> line.startsWith(KEY))
-          .map(line -> line.substring(KEY.length()))
-          .filter(then -> !then.equals(fingerprint))
-          .findFirst()
-          .map(
-              then ->
-                  "the data have changed since the run, so it may have trained on some of these"
-                      + " samples: %s now, and %s then".formatted(fingerprint, then));
-    } catch (IOException fault) {
-      throw new UncheckedIOException("cannot read " + versions + ": " + fault.getMessage(), fault);
-    }
+    return RecordedLines.of(versions).stream()
+        .filter(line -> line.startsWith(KEY))
+        .map(line -> line.substring(KEY.length()))
+        .filter(then -> !then.equals(fingerprint))
+        .findFirst()
+        .map(
+            then ->
+                "the data have changed since the run, so it may have trained on some of these"
+                    + " samples: %s now, and %s then".formatted(fingerprint, then));
   }
 }

@@ -13,9 +13,8 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * A run directory and the metadata shown in run listings.
@@ -101,14 +100,7 @@ public record StoredRun(
 
   /** Deletes the directory recursively, without following symbolic links. */
   public void remove() {
-    try (Stream<Path> tree = Files.walk(directory)) {
-      for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    } catch (IOException fault) {
-      throw new UncheckedIOException(
-          "cannot remove " + directory + ": " + IoErrors.reason(fault), fault);
-    }
+    IoErrors.run("cannot remove " + directory, () -> PathUtils.deleteDirectory(directory));
   }
 
   private static String name(Path directory) {

@@ -8,6 +8,7 @@ import dev.starling.cluster.site.Party;
 import dev.starling.cluster.site.SiteClient;
 import dev.starling.federation.SiteFault;
 import dev.starling.ops.process.RunFailedException;
+import dev.starling.ops.text.FactList;
 import dev.starling.site.Answer;
 import dev.starling.site.Answer.KnownSite;
 import dev.starling.site.Question;
@@ -180,14 +181,14 @@ public final class KnownSites implements AutoCloseable {
           && !status.runId().isEmpty()) {
         Answer answer = client.ask(site, new Question.StopRun(status.runId())).join();
         if (answer instanceof Answer.Done) {
-          stopped.add(SitesText.plain(status.runId()));
+          stopped.add(FactList.printable(status.runId()));
         } else {
           refusals.add("run " + status.runId() + " goes on: " + SitesText.fault(answer).text());
         }
       }
     }
     if (stopped.isEmpty() && !refusals.isEmpty()) {
-      throw new RunFailedException(SitesText.plain(String.join("; ", refusals)), null);
+      throw new RunFailedException(FactList.printable(String.join("; ", refusals)), null);
     }
     return stopped;
   }
@@ -202,7 +203,7 @@ public final class KnownSites implements AutoCloseable {
         client.ask(new KnownSite(name, address, true), new Question.StopSite(name)).join();
     if (!(answer instanceof Answer.Done)) {
       throw new RunFailedException(
-          SitesText.plain("site " + name + ": " + SitesText.fault(answer).text()), null);
+          FactList.printable("site " + name + ": " + SitesText.fault(answer).text()), null);
     }
   }
 

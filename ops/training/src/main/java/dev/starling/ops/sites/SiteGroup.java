@@ -5,6 +5,7 @@ import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteRequest;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.RunFailedException;
+import dev.starling.ops.text.FactList;
 import dev.starling.site.Answer;
 import dev.starling.site.Answer.KnownSite;
 import dev.starling.site.Question;
@@ -74,7 +75,7 @@ final class SiteGroup {
         output.warn("site " + site.name() + " is not asked: no other site is connected to it");
       } else if (sites.put(site.name(), site) != null) {
         throw new RunFailedException(
-            SitesText.plain(
+            FactList.printable(
                 "%s: two sites are called %s: each needs a name of its own"
                     .formatted(failure, site.name())),
             null);

@@ -11,8 +11,6 @@ import java.util.List;
  * @param waitSeconds how long to wait for sites that are away, or whose owners have not approved
  */
 public record SiteSelection(List<String> names, int minSites, int waitSeconds) {
-  public static final SiteSelection ALL =
-      new SiteSelection(List.of(), 0, SiteRequest.DEFAULT_WAIT_SECONDS);
 
   public SiteSelection {
     names = names.stream().map(String::strip).distinct().sorted().toList();

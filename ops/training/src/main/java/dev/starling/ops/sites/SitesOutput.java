@@ -1,6 +1,7 @@
 package dev.starling.ops.sites;
 
 import dev.starling.ops.terminal.Console;
+import dev.starling.ops.text.FactList;
 import java.io.PrintStream;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -40,8 +41,8 @@ public final class SitesOutput {
 
   /** Prints a warning, unless it has been printed. */
   void warn(String line) {
-    if (warnings.add(SitesText.plain(line))) {
-      console.warn(SitesText.plain(line));
+    if (warnings.add(FactList.printable(line))) {
+      console.warn(FactList.printable(line));
     }
   }
 
@@ -50,7 +51,7 @@ public final class SitesOutput {
   }
 
   void note(String line) {
-    console.note(SitesText.plain(line));
+    console.note(FactList.printable(line));
   }
 
   void noteOnce(String line) {
@@ -61,7 +62,7 @@ public final class SitesOutput {
 
   void say(String line) {
     if (!isQuiet) {
-      text().println(SitesText.plain(line));
+      text().println(FactList.printable(line));
     }
   }
 

@@ -14,6 +14,7 @@ import dev.starling.ops.process.Versions;
 import dev.starling.ops.results.ModelFiles;
 import dev.starling.ops.results.ReleasedResults;
 import dev.starling.ops.results.ReportWriter;
+import dev.starling.ops.text.FactList;
 import dev.starling.ops.text.SiteScores;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.ModelDescription;
@@ -139,7 +140,7 @@ final class SitesResults {
     described.ifPresent(outcome -> writeSummary(outcome, entries, directory));
     provenance
         .unverified()
-        .forEach(line -> output.text().println("unverified  " + SitesText.plain(line)));
+        .forEach(line -> output.text().println("unverified  " + FactList.printable(line)));
     output
         .text()
         .println("results     " + directory.root() + ", and runs/" + runId + " at each site");
@@ -159,7 +160,7 @@ final class SitesResults {
     }
     if (!choice.conflicting().isEmpty()) {
       throw new RunFailedException(
-          SitesText.plain(
+          FactList.printable(
               "%s hold different models of run %s, and no second site confirms any of them, so none is taken: fetch again when more sites of the run answer, or have the owners compare their runs/%s"
                   .formatted(SitesText.named(choice.conflicting()), runId, runId)),
           null);

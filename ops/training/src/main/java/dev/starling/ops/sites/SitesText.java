@@ -30,11 +30,6 @@ final class SitesText {
         .formatted(column);
   }
 
-  /** Returns another party's text without control characters. */
-  static String plain(String text) {
-    return FactList.printable(text);
-  }
-
   /**
    * Returns the error for a line that quotes sites' faults.
    *
@@ -42,7 +37,7 @@ final class SitesText {
    */
   static RunFailedException failure(String line, ExitCode code) {
     return new RunFailedException(
-        plain(line),
+        FactList.printable(line),
         null,
         HeapFullException.isOutOfMemoryMessage(line) ? ExitCode.ENVIRONMENT : code);
   }

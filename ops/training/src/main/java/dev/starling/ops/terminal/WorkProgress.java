@@ -4,6 +4,7 @@ import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
+import org.agrona.CloseHelper;
 
 /**
  * Progress indicator: a bar on a terminal, otherwise a line about every {@value #PLAIN_STEP} %.
@@ -69,8 +70,6 @@ public final class WorkProgress implements AutoCloseable {
 
   @Override
   public void close() {
-    if (bar != null) {
-      bar.close();
-    }
+    CloseHelper.close(bar);
   }
 }

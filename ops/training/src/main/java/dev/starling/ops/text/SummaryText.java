@@ -7,6 +7,7 @@ import static dev.starling.summary.NumberFormats.count;
 import static dev.starling.summary.NumberFormats.fixed;
 import static dev.starling.summary.NumberFormats.share;
 
+import dev.starling.algorithm.Setting;
 import dev.starling.summary.CheckpointSummary;
 import dev.starling.summary.ChurnSummary;
 import dev.starling.summary.ConsensusSummary;
@@ -23,7 +24,6 @@ import dev.starling.summary.RunSummary;
 import dev.starling.summary.Spread;
 import dev.starling.summary.StagesSummary;
 import dev.starling.summary.UpdateSummary;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -99,21 +99,17 @@ public final class SummaryText {
   private void privacy(PrivacySummary privacy) {
     facts.add(
         "ε = %s, δ = %s for the training rows of each learner; scores and baselines have no noise",
-        exact(privacy.epsilon()), exact(privacy.delta()));
+        Setting.format(privacy.epsilon()), Setting.format(privacy.delta()));
     facts.add(
         "DP-SGD: %,d steps, batch size %s, noise multiplier %s, clip norm %s, learning rate %s",
         privacy.steps(),
         range(privacy.expectedBatch()),
         range(privacy.noiseMultiplier()),
-        exact(privacy.clipNorm()),
+        Setting.format(privacy.clipNorm()),
         compact(privacy.stepSize()));
     if (!privacy.protects()) {
       facts.add("a simulation draws its noise from the seed, so this model is not private");
     }
-  }
-
-  private static String exact(double value) {
-    return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
   }
 
   private static String range(Spread spread) {

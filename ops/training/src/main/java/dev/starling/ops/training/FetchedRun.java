@@ -17,10 +17,9 @@ import dev.starling.ops.terminal.Console;
 import dev.starling.python.PythonException;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
+import dev.starling.saved.IoErrors;
 import dev.starling.saved.SavedModel;
 import dev.starling.summary.RunSummary;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,29 +30,15 @@ import java.util.TreeMap;
 /** Moves a run's directory through the nodes, from its submitter to the machine that fetches it. */
 public record FetchedRun(ClusterClient cluster, RunDescription run, RunDirectory directory) {
 
-  private static List<Path> submittedFiles(RunDirectory directory) {
-    return List.of(
-        directory.config(),
-        directory.modelDescription(),
-        directory.splitRows(),
-        directory.splitDescription(),
-        directory.metrics(),
-        directory.metricsColumns(),
-        directory.resume());
-  }
-
   /** Returns the files with which another machine can complete the directory. */
   static List<RunFile> filesToSubmit(RunDirectory directory) {
-    return submittedFiles(directory).stream()
-        .filter(Files::exists)
-        .map(file -> new RunFile(file.getFileName().toString(), read(file)))
-        .toList();
+    return directory.filesOfStart().stream().filter(Files::exists).map(FetchedRun::read).toList();
   }
 
   /** Writes the files of {@link #filesToSubmit}. */
   public void downloadSubmittedFiles() {
     StoredResults stored = cluster.stored(run.id());
-    for (Path file : submittedFiles(directory)) {
+    for (Path file : directory.filesOfStart()) {
       stored
           .copiesOf(file.getFileName().toString())
           .findFirst()
@@ -106,11 +91,8 @@ public record FetchedRun(ClusterClient cluster, RunDescription run, RunDirectory
     return new String(bytes, StandardCharsets.UTF_8);
   }
 
-  private static byte[] read(Path file) {
-    try {
-      return Files.readAllBytes(file);
-    } catch (IOException error) {
-      throw new UncheckedIOException("cannot read " + file + ": " + error, error);
-    }
+  private static RunFile read(Path file) {
+    byte[] bytes = IoErrors.get("cannot read " + file, () -> Files.readAllBytes(file));
+    return new RunFile(file.getFileName().toString(), bytes);
   }
 }

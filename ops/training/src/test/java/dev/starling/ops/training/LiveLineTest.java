@@ -172,7 +172,15 @@ public class LiveLineTest {
         5,
         6,
         0,
-        AgeSummary.NONE,
+        new AgeSummary(
+            Double.NaN,
+            Double.NaN,
+            Double.NaN,
+            Double.NaN,
+            Double.NaN,
+            Double.NaN,
+            0,
+            new double[0]),
         none);
   }
 }

@@ -1,12 +1,11 @@
 package dev.starling.ops.bench.child;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.apache.commons.io.function.Uncheck;
 
 /** Child side of the line-based command protocol. Used by the child's main thread. */
 public final class Orders {
@@ -46,11 +45,7 @@ public final class Orders {
 
   /** Parses a reply from {@link #encode}. */
   public static <T> T decode(String reply, Class<T> type) {
-    try {
-      return JSON.readValue(reply, type);
-    } catch (JsonProcessingException malformed) {
-      throw new UncheckedIOException(malformed);
-    }
+    return Uncheck.get(() -> JSON.readValue(reply, type));
   }
 
   /** Sends one reply to the parent. */

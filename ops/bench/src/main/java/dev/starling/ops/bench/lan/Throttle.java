@@ -1,8 +1,8 @@
 package dev.starling.ops.bench.lan;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.CloseHelper;
 import org.apache.commons.io.function.Uncheck;
 
 /**
@@ -35,11 +35,8 @@ final class Throttle implements AutoCloseable {
   /** Lets the processes run at full speed again. */
   @Override
   public void close() {
-    try {
-      shell.getOutputStream().close();
-    } catch (IOException ended) {
-      // The shell has exited, and has resumed the processes.
-    }
+    // A shell that has already exited has resumed the processes too.
+    CloseHelper.quietClose(shell.getOutputStream());
     shell.onExit().join();
   }
 }

@@ -2,6 +2,7 @@ package dev.starling.ops.bench.process;
 
 import dev.starling.ops.bench.child.Orders;
 import dev.starling.ops.bench.comparison.Stopwatch;
+import dev.starling.saved.IoErrors;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,11 +33,7 @@ public final class ChildProcess implements AutoCloseable {
   ChildProcess(String name, ProcessBuilder builder, Path log) {
     this.name = name;
     this.log = log;
-    try {
-      process = builder.start();
-    } catch (IOException fault) {
-      throw new UncheckedIOException(name + " cannot be started: " + fault.getMessage(), fault);
-    }
+    process = IoErrors.get(name + " cannot be started", builder::start);
     answers = process.inputReader(StandardCharsets.UTF_8);
   }
 
