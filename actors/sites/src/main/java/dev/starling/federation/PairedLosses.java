@@ -22,6 +22,8 @@ record PairedLosses(int persons, double gain, double standardError, double lossP
   /** The least likelihood ratio of two models that counts; "decisive" on Jeffreys' scale. */
   private static final double MIN_LIKELIHOOD_RATIO = 100;
 
+  private static final double CONFIDENCE = 0.95;
+
   /**
    * @param persons by row; equal for the rows of one person
    */
@@ -47,18 +49,18 @@ record PairedLosses(int persons, double gain, double standardError, double lossP
   }
 
   /**
-   * Returns half the width of the gain's two-sided confidence interval, by Student's t; infinite
+   * Returns half the width of the gain's two-sided 95 % interval, by Student's t; infinite
    * for fewer than two persons.
    *
    * <p>Few persons can lack the rare events that decide a loss, such as the rare class. Their gains
    * then hardly vary, and favour the model that rules those events out. So the interval also covers
    * every gain that adds up to less than a decisive likelihood ratio.
    */
-  double margin(double confidence) {
+  double margin() {
     if (persons < 2) {
       return Double.POSITIVE_INFINITY;
     }
-    double t = new TDistribution(persons - 1.0).inverseCumulativeProbability((1 + confidence) / 2);
+    double t = new TDistribution(persons - 1.0).inverseCumulativeProbability((1 + CONFIDENCE) / 2);
     return Math.max(t * standardError, lossPerNat * StrictMath.log(MIN_LIKELIHOOD_RATIO) / persons);
   }
 }

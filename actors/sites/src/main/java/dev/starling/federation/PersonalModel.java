@@ -2,14 +2,12 @@ package dev.starling.federation;
 
 import dev.starling.data.DataSet;
 import dev.starling.saved.ModelDescription;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The model that a site keeps for itself after a run. It never leaves the site. */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record PersonalModel(Kind kind, float[] theta) {
-  /** Level of a two-sided interval, whose lower end is a one-sided test at 5 %. */
-  private static final double CONFIDENCE = 0.9;
-
   /** The candidates. */
   public enum Kind {
     SHARED("shared"),
@@ -29,9 +27,14 @@ public record PersonalModel(Kind kind, float[] theta) {
   }
 
   /**
-   * Returns the shared model, unless others have a significantly lower validation loss; then the
-   * one with the lowest.
+   * Returns the last model that has {@linkplain Verdict.Outcome#GAINED gained} over the shared one
+   * and over all before it, or else the shared model. The verdict's level, 2.5 % on one side, makes
+   * 5 % for two candidates.
    *
+   * <p>Early stopping has fitted each of {@code others} to the validation rows. That favours them
+   * over the shared model, but not over each other.
+   *
+   * @param others by increasing distance from the shared model
    * @param persons by row; equal for the rows of one person
    */
   static PersonalModel choose(
@@ -41,13 +44,14 @@ public record PersonalModel(Kind kind, float[] theta) {
       DataSet validation,
       int[] persons) {
     PersonalModel chosen = new PersonalModel(Kind.SHARED, shared);
-    double gain = 0;
+    List<float[]> rivals = new ArrayList<>(List.of(shared));
     for (PersonalModel other : others) {
-      PairedLosses paired = PairedLosses.of(model, other.theta, shared, validation, persons);
-      if (paired.gain() > Math.max(gain, paired.margin(CONFIDENCE))) {
+      if (rivals.stream()
+          .map(rival -> Verdict.of(model, other.theta, rival, validation, persons, false))
+          .allMatch(verdict -> verdict.outcome() == Verdict.Outcome.GAINED)) {
         chosen = other;
-        gain = paired.gain();
       }
+      rivals.add(other.theta);
     }
     return chosen;
   }

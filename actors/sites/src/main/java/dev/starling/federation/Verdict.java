@@ -16,8 +16,6 @@ import java.util.Locale;
 public record Verdict(int rows, boolean isOnTestRows, double gain, double margin) {
   public static final Verdict NONE = new Verdict(0, false, Double.NaN, Double.NaN);
 
-  private static final double CONFIDENCE = 0.95;
-
   /** The three verdicts. */
   public enum Outcome {
     GAINED("gained", "has a lower loss than"),
@@ -52,7 +50,7 @@ public record Verdict(int rows, boolean isOnTestRows, double gain, double margin
       int[] persons,
       boolean isTestSet) {
     PairedLosses paired = PairedLosses.of(model, theta, baseline, rows, persons);
-    double margin = paired.margin(CONFIDENCE);
+    double margin = paired.margin();
     return Double.isFinite(paired.gain() + margin)
         ? new Verdict(rows.size(), isTestSet, paired.gain(), margin)
         : NONE;

@@ -59,6 +59,22 @@ class VerdictTest {
   }
 
   @Test
+  void shouldPreferTheLocalOnlyModelOnlyIfItAlsoBeatsTheFineTunedOneClearly() {
+    // The best constant is 0, with the loss 0.5. A constant c adds c²/2.
+    float[] targets = new float[200];
+    IntStream.range(0, targets.length).forEach(row -> targets[row] = row % 2 == 0 ? 1 : -1);
+    DataSet rows = new DataSet("costs", 1, 0, new float[targets.length], targets);
+    int[] persons = IntStream.range(0, targets.length).toArray();
+    PersonalModel alone = new PersonalModel(PersonalModel.Kind.LOCAL_ONLY, constant(0));
+    for (double output : List.of(0.1, 0.6)) {
+      PersonalModel tuned = new PersonalModel(PersonalModel.Kind.FINE_TUNED, constant(output));
+
+      assertThat(PersonalModel.choose(LINEAR, constant(1), List.of(tuned, alone), rows, persons))
+          .isSameAs(output == 0.1 ? tuned : alone);
+    }
+  }
+
+  @Test
   void shouldNotPreferAModelThatRulesOutAClassWhichFewRowsLackByChance() {
     // With 2 % of positives, 15 rows have none in three of four cases, and 1,000 rows hardly ever.
     float[] shared = constant(StrictMath.log(0.02 / 0.98));
