@@ -48,6 +48,18 @@ set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,dev.starling.par
 set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,dev.starling.model.Activation*::*,0.02"
 set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.CounterMode::*,0.005"
 set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.GHASH::*,0.005"
+rem These libraries serve the start and the plots, which are over before the code of C2 would pay off.
+set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,jdk.internal.org.objectweb.*::*,1"
+set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,jdk.internal.loader.*::*,1"
+set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,java.util.jar.*::*,1"
+set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,java.util.zip.Zip*::*,1"
+set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,com.typesafe.config.*::*,1"
+set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,sun.java2d.*::*,1"
+set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,java.awt.*::*,1"
+set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,java.text.*::*,1"
+set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,org.apache.batik.*::*,1"
+rem A start compiles thousands of methods with C1. Inlining and profiling them takes longer than they run.
+set "_flags=%_flags% -XX:C1MaxInlineSize=8 -XX:Tier0ProfilingStartPercentage=5000"
 rem The lanes of train share the cores with C2. With less inlining, C2 does not compile the same code into many callers.
 if "%~1"=="train" set "_flags=%_flags% -XX:InlineSmallCode=500 -XX:FreqInlineSize=80"
 rem Otherwise the loading of classes causes full collections, which stop the lanes.

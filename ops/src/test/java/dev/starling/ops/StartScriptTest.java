@@ -74,12 +74,12 @@ class StartScriptTest {
   }
 
   @Test
-  void shouldLimitInliningOnlyInJvmsThatServeOneRun() throws Exception {
+  void shouldLimitTheInliningOfC2OnlyInJvmsThatServeOneRun() throws Exception {
     String limits = "-XX:InlineSmallCode=500 -XX:FreqInlineSize=80";
 
     assertThat(start(Map.of(), "train")).contains(limits);
     assertThat(start(Map.of(), "local")).contains(limits);
-    assertThat(start(Map.of(), "node")).doesNotContain("Inline");
+    assertThat(start(Map.of(), "node")).doesNotContain(limits.split(" ", -1));
     assertThat(Path.of("bin", "starling.cmd")).content().contains(limits);
   }
 

@@ -49,8 +49,8 @@ record PairedLosses(int persons, double gain, double standardError, double lossP
   }
 
   /**
-   * Returns half the width of the gain's two-sided 95 % interval, by Student's t; infinite
-   * for fewer than two persons.
+   * Returns half the width of the gain's two-sided 95 % interval, by Student's t; infinite for
+   * fewer than two persons.
    *
    * <p>Few persons can lack the rare events that decide a loss, such as the rare class. Their gains
    * then hardly vary, and favour the model that rules those events out. So the interval also covers

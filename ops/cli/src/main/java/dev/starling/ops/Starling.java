@@ -1,5 +1,6 @@
 package dev.starling.ops;
 
+import com.typesafe.config.ConfigFactory;
 import dev.starling.ops.launch.FullHeap;
 import dev.starling.ops.launch.LogLevels;
 import dev.starling.ops.launch.Signals;
@@ -9,6 +10,7 @@ import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.StandardOutput;
 import dev.starling.ops.terminal.Console;
+import dev.starling.platform.Daemons;
 import dev.starling.platform.Platform;
 import dev.starling.platform.UnsupportedPlatformException;
 import java.io.FileDescriptor;
@@ -46,6 +48,9 @@ public final class Starling implements Runnable {
   /** These commands start a shared media driver, or read /proc. */
   private static final Set<String> LINUX_ONLY = Set.of("node", "local", "member", "bench");
 
+  /** These commands start an actor system soon. */
+  private static final Set<String> WITH_AKKA = Set.of("train", "node", "local");
+
   private final Console console;
 
   @Option(
@@ -67,6 +72,10 @@ public final class Starling implements Runnable {
   /** Runs one command and always exits the JVM afterwards. */
   public static void main(String[] args) {
     DnsCache.shorten();
+    if (args.length > 0 && WITH_AKKA.contains(args[0])) {
+      // Searches all jars while the options are parsed. The library caches the result.
+      Daemons.start("akka-defaults", ConfigFactory::defaultReference);
+    }
     PrintStream out = utf8(FileDescriptor.out);
     PrintStream err = utf8(FileDescriptor.err);
     Interruption interruption =

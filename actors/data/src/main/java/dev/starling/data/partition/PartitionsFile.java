@@ -22,13 +22,6 @@ import java.util.Optional;
 public record PartitionsFile(Path path) {
   static final String PREFIX = "file:";
 
-  private static final JsonMapper MAPPER =
-      JsonMapper.builder()
-          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-          .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .build();
-
   /** Returns the file that a split names; empty for any other split. */
   public static Optional<PartitionsFile> of(String split) {
     return split.startsWith(PREFIX)
@@ -81,7 +74,13 @@ public record PartitionsFile(Path path) {
     String expected =
         " must be JSON with a list of row numbers per learner, such as [[0, 2], [1, 3]]";
     try (InputStream in = DataFile.open(path)) {
-      int[][] rows = MAPPER.readValue(in, int[][].class);
+      int[][] rows =
+          JsonMapper.builder()
+              .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+              .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+              .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+              .build()
+              .readValue(in, int[][].class);
       if (rows == null || rows.length == 0 || Arrays.asList(rows).contains(null)) {
         throw new DataException(path + expected);
       }

@@ -39,7 +39,12 @@ public final class Chart {
   private static final int LABEL_GAP = 10;
   private static final int TALL_HEIGHT = 540;
 
-  private final XYChart canvas = new XYChart(Plot.WIDTH, Plot.HEIGHT);
+  private final XYChart canvas =
+      new XYChart(Plot.WIDTH, Plot.HEIGHT) {
+        /** {@link Plot} has painted it. */
+        @Override
+        protected void paintBackground(Graphics2D graphics) {}
+      };
   private final Legend legend = new Legend();
   private final List<Series> added = new ArrayList<>();
   private final ChartAxis x;

@@ -16,7 +16,7 @@ import org.apache.batik.svggen.SVGGraphics2D;
 import org.apache.batik.svggen.SVGIDGenerator;
 import org.w3c.dom.Element;
 
-/** A renderable plot with a file name and a caption. Not thread-safe. */
+/** A renderable plot with a file name and a caption. Thread-safe. */
 public final class Plot {
   /** Default width of a standalone plot, in CSS pixels. */
   static final int WIDTH = 900;
@@ -142,10 +142,11 @@ public final class Plot {
     return context;
   }
 
-  private void paint(Graphics2D graphics, int across, int down) {
-    graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
+  private synchronized void paint(Graphics2D graphics, int across, int down) {
+    // Antialiasing would compute the coverage of every pixel of the background.
     graphics.setColor(Color.WHITE);
     graphics.fillRect(0, 0, across, down);
+    graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
     painter.paint(graphics, across, down);
     graphics.dispose();
   }

@@ -34,8 +34,15 @@ public final class RunReport implements ReportWriter {
     model.ifPresent(sections -> plots.addAll(sections.plots()));
     // The first plot is drawn alone: Java 2D can deadlock if two threads initialize its classes.
     plots.stream().limit(1).forEach(plot -> write(directory, plot));
-    Parallel.forEach(Math.max(0, plots.size() - 1), i -> write(directory, plots.get(i + 1)));
-    directory.write(directory.report(), HtmlReport.render(input, plots, model));
+    Parallel.forEach(
+        Math.max(1, plots.size()),
+        i -> {
+          if (i == 0) {
+            directory.write(directory.report(), HtmlReport.render(input, plots, model));
+          } else {
+            write(directory, plots.get(i));
+          }
+        });
   }
 
   @Override
