@@ -7,6 +7,7 @@ import java.math.MathContext;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.commons.math3.util.KthSelector;
 
 /**
  * The sampled rows of one column. Zeros are set apart, since no change of the unit moves them.
@@ -77,11 +78,9 @@ record ColumnSample(
     double low = quantile(TAIL);
     double high = quantile(1 - TAIL);
     double fence = FENCE * (high - low);
-    double[] magnitudes =
-        IntStream.range(0, values.length)
-            .mapToDouble(i -> Math.abs(scale().undo(values[i])))
-            .sorted()
-            .toArray();
+    double[] magnitudes = new double[values.length];
+    Arrays.setAll(magnitudes, i -> Math.abs(scale().undo(values[i])));
+    double smallest = new KthSelector().select(magnitudes, null, (int) (TAIL * values.length));
     return new ColumnProfile(
         rows,
         missing,
@@ -91,7 +90,7 @@ record ColumnSample(
             shortest(scale().apply(Math.max(quantile(0), low - fence))),
             shortest(scale().apply(Math.min(quantile(1), high + fence)))),
         IntStream.range(1, 10).mapToObj(decile -> quantile(decile / 10.0)).toList(),
-        round(magnitudes[(int) (TAIL * magnitudes.length)], 3));
+        round(BigDecimal.valueOf(smallest), 3));
   }
 
   /** Returns a quantile of the values, of which there must be one, in the column's unit. */
@@ -102,15 +101,18 @@ record ColumnSample(
   /** Returns the shortest decimal that is scaled to a value, so that ties stay ties. */
   private double shortest(float scaled) {
     double exact = Math.max(-Double.MAX_VALUE, Math.min(Double.MAX_VALUE, scale().undo(scaled)));
-    return IntStream.rangeClosed(1, 15)
-        .mapToDouble(digits -> round(exact, digits))
-        .filter(rounded -> scale().apply(rounded) == scaled)
-        .findFirst()
-        .orElse(exact);
+    BigDecimal decimal = BigDecimal.valueOf(exact);
+    for (int digits = 1; digits <= 15; digits++) {
+      double rounded = round(decimal, digits);
+      if (scale().apply(rounded) == scaled) {
+        return rounded;
+      }
+    }
+    return exact;
   }
 
-  private static double round(double value, int digits) {
-    return BigDecimal.valueOf(value).round(new MathContext(digits)).doubleValue();
+  private static double round(BigDecimal value, int digits) {
+    return value.round(new MathContext(digits)).doubleValue();
   }
 
   /** Counts the values from {@code low} to {@code high}, both inclusive, in the column's unit. */

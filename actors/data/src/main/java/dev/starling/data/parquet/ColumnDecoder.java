@@ -50,6 +50,11 @@ final class ColumnDecoder {
     return meanEntryBytes;
   }
 
+  /** Returns how many of some rows are expected to be distinct, at most. */
+  int maxDistinct(int rows) {
+    return dictionary == null ? rows : Math.min(rows, dictionary.getMaxId() + 1);
+  }
+
   /**
    * Consumes some rows, and returns the wanted ones.
    *
@@ -57,21 +62,21 @@ final class ColumnDecoder {
    */
   Column next(int rows, int[] wanted, NumberText numbers) throws IOException {
     char[] entryOfId = new char[dictionary == null ? 0 : dictionary.getMaxId() + 1];
-    int distinct = Math.min(wanted.length, dictionary == null ? BATCH_ROWS : entryOfId.length);
+    int distinct = maxDistinct(wanted.length);
     ColumnBuilder column = new ColumnBuilder(cells.type(), numbers, wanted.length, distinct);
     int[] ranks = new int[Math.min(rows, BATCH_ROWS)];
-    int[] chosen = new int[ranks.length];
+    int[] ids = new int[ranks.length];
     int first = 0;
     int done = 0;
     while (first < rows) {
       int count = advance(Math.min(rows - first, ranks.length));
       int values = readRanks(ranks, count);
-      int taken = gather(ranks, first, count, wanted, done, chosen);
+      int taken = wanted.length == rows ? count : gather(ranks, first, count, wanted, done);
       if (page.ids() == null) {
-        addValues(chosen, taken, values, column);
+        addValues(ranks, taken, values, column);
       } else {
-        page.ids().read(ranks, values);
-        addIds(chosen, taken, ranks, entryOfId, column);
+        page.ids().read(ids, values);
+        addIds(ranks, taken, ids, entryOfId, column);
       }
       first += count;
       done += taken;
@@ -106,12 +111,11 @@ final class ColumnDecoder {
     return values;
   }
 
-  /** Copies the ranks of the wanted rows of a batch, and returns their number. */
-  private static int gather(
-      int[] ranks, int firstRow, int rows, int[] wanted, int done, int[] chosen) {
+  /** Moves the ranks of the wanted rows of a batch to its start, and returns their number. */
+  private static int gather(int[] ranks, int firstRow, int rows, int[] wanted, int done) {
     int next = done;
     for (; next < wanted.length && wanted[next] < firstRow + rows; next++) {
-      chosen[next - done] = ranks[wanted[next] - firstRow];
+      ranks[next - done] = ranks[wanted[next] - firstRow];
     }
     return next - done;
   }

@@ -431,9 +431,12 @@ public final class ParquetFile {
     group
         .getColumns()
         .forEach(chunk -> storedBytes.put(chunk.getPath(), chunk.getTotalUncompressedSize()));
+    int fullRows = ColumnBlock.maxRows(decoders.length);
+    long entries = 0;
     long rowBytes = 0;
     for (int i = 0; i < columns.size(); i++) {
       ColumnDescriptor column = columns.get(i);
+      entries += decoders[i] == null ? 0 : decoders[i].maxDistinct(fullRows);
       if (decoders[i] != null
           && column.getPrimitiveType().getPrimitiveTypeName() == PrimitiveTypeName.BINARY) {
         long bytes = storedBytes.getOrDefault(ColumnPath.get(column.getPath()), 0L);
@@ -441,7 +444,8 @@ public final class ParquetFile {
       }
     }
     long rows = Math.max(1, ColumnBlock.MAX_CHARS / Math.max(1, rowBytes));
-    return (int) Math.min(rows, ColumnBlock.maxRows(decoders.length));
+    entries += (long) fullRows * (decoders.length - scalars());
+    return (int) Math.min(rows, ColumnBlock.maxRows(decoders.length, entries));
   }
 
   private ColumnDecoder decoder(PageReadStore pages, ColumnDescriptor column) throws IOException {

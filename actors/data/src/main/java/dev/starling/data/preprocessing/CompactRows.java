@@ -36,16 +36,27 @@ public final class CompactRows {
   /** Returns the scaled rows, in which a missing value stays NaN. */
   public float[] store(SampleBlock block) {
     float[] stored = new float[Math.multiplyExact(block.rows(), layout.values())];
+    float[][] arrays = new float[block.rows()][];
+    int[] offsets = new int[arrays.length];
+    Arrays.fill(arrays, stored);
+    Arrays.setAll(offsets, row -> row * layout.values());
+    store(block, arrays, offsets);
+    return stored;
+  }
+
+  /** Writes each scaled row into its own array, from its offset on, and returns the arrays. */
+  public float[][] store(SampleBlock block, float[][] arrays, int[] offsets) {
     int value = 0;
     for (int index = 0; index < schema.columns().size(); index++) {
       FeatureColumn column = schema.columns().get(index);
       SampleBlock.Values values = block.column(index);
       int count = layout.isOneHot(value) ? 1 : column.features();
       for (int feature = 0; feature < count; feature++, value++) {
-        scatter(encode(column, values.entries(), feature, value), values.codes(), stored, value);
+        float[] entries = encode(column, values.entries(), feature, value);
+        scatter(entries, values.codes(), arrays, offsets, value);
       }
     }
-    return stored;
+    return arrays;
   }
 
   private float[] encode(FeatureColumn column, double[] entries, int feature, int value) {
@@ -70,10 +81,10 @@ public final class CompactRows {
     return column.isTime() ? column.time().feature(entry, feature) : entry;
   }
 
-  private void scatter(float[] entries, char[] codes, float[] stored, int value) {
-    int width = layout.values();
+  private static void scatter(
+      float[] entries, char[] codes, float[][] arrays, int[] offsets, int value) {
     for (int row = 0; row < codes.length; row++) {
-      stored[row * width + value] = entries[codes[row]];
+      arrays[row][offsets[row] + value] = entries[codes[row]];
     }
   }
 

@@ -56,11 +56,12 @@ public final class RobustScaling {
     double[][] sampled = subsample(numeric, rows, samples);
     List<Candidate> candidates = new ArrayList<>();
     for (int i = 0; i < numeric.length; i++) {
-      double[] values = Arrays.stream(sampled[i]).filter(Double::isFinite).toArray();
-      double median = median(values);
-      double[] distances =
-          Arrays.stream(values).map(x -> Math.abs(x - median)).filter(d -> d > 0).toArray();
-      double spread = SPREAD_PER_MAD * median(distances);
+      double[] values = sampled[i];
+      double median = median(values, -Double.MAX_VALUE);
+      for (int row = 0; row < values.length; row++) {
+        values[row] = Math.abs(values[row] - median);
+      }
+      double spread = SPREAD_PER_MAD * median(values, Double.MIN_VALUE);
       if (standardized.columns().get(numeric[i]).scales().get(0).deviation()
           > MAX_DEVIATION_IN_SPREADS * spread) {
         candidates.add(new Candidate(numeric[i], new AsinhTransform(median, spread)));
@@ -69,11 +70,13 @@ public final class RobustScaling {
     if (candidates.isEmpty()) {
       return standardized;
     }
+    boolean isRegression = standardized.target().isNumber();
     samples.forEachBlock(
         row -> true,
-        block -> Parallel.forEach(candidates.size(), i -> candidates.get(i).add(block)));
+        block ->
+            Parallel.forEach(candidates.size(), i -> candidates.get(i).add(block, isRegression)));
     for (Candidate candidate : candidates) {
-      if (!standardized.target().isNumber() || !candidate.isLinearInTarget()) {
+      if (!isRegression || !candidate.isLinearInTarget()) {
         scales.put(candidate.column, candidate.scale());
       }
     }
@@ -125,11 +128,17 @@ public final class RobustScaling {
     return sampled;
   }
 
-  /** Reorders {@code values} and returns their upper median; NaN if there are none. */
-  private static double median(double[] values) {
-    return values.length == 0
+  /** Returns the upper median of the values from {@code least} on; NaN if there are none. */
+  private static double median(double[] values, double least) {
+    double[] kept = new double[values.length];
+    int count = 0;
+    for (double value : values) {
+      kept[count] = value;
+      count += value >= least ? 1 : 0;
+    }
+    return count == 0
         ? Double.NaN
-        : new KthSelector().select(values, null, values.length / 2);
+        : new KthSelector().select(Arrays.copyOf(kept, count), null, count / 2);
   }
 
   /** The statistics of one feature with and without its transform. */
@@ -145,13 +154,13 @@ public final class RobustScaling {
       this.asinh = asinh;
     }
 
-    void add(SampleBlock block) {
+    void add(SampleBlock block, boolean isRegression) {
       SampleBlock.Values values = block.column(column);
       double[] compressed = Arrays.stream(values.entries()).map(asinh::apply).toArray();
-      for (int row = 0; row < block.rows(); row++) {
+      transformed.add(new SampleBlock.Values(values.codes(), compressed));
+      for (int row = 0; isRegression && row < block.rows(); row++) {
         double value = compressed[values.codes()[row]];
         if (!Double.isNaN(value)) {
-          transformed.add(value);
           before.addData(values.get(row), block.targets()[row]);
           after.addData(value, block.targets()[row]);
         }

@@ -18,6 +18,13 @@ public interface Cells {
      * @param row counts only the wanted samples, from 0
      */
     void add(int row, int column, long code);
+
+    /** Receives the cells of consecutive rows, as entries of {@code codes}, which it may change. */
+    default void add(int firstRow, int column, char[] entries, long[] codes) {
+      for (int row = 0; row < entries.length; row++) {
+        add(firstRow + row, column, codes[entries[row]]);
+      }
+    }
   }
 
   /**
@@ -36,9 +43,24 @@ public interface Cells {
     long[] hashes = new long[count];
     forEach(
         isWanted,
-        (row, column, code) -> {
-          if (includesTarget || column != TARGET) {
-            hashes[row] += hashOfCell(column, code);
+        new Sink() {
+          @Override
+          public void add(int row, int column, long code) {
+            hashes[row] += hash(column, code);
+          }
+
+          @Override
+          public void add(int firstRow, int column, char[] entries, long[] codes) {
+            for (int entry = 0; entry < codes.length; entry++) {
+              codes[entry] = hash(column, codes[entry]);
+            }
+            for (int row = 0; row < entries.length; row++) {
+              hashes[firstRow + row] += codes[entries[row]];
+            }
+          }
+
+          private long hash(int column, long code) {
+            return includesTarget || column != TARGET ? hashOfCell(column, code) : 0;
           }
         });
     return hashes;

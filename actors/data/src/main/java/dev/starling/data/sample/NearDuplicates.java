@@ -3,7 +3,7 @@ package dev.starling.data.sample;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import java.util.Arrays;
-import java.util.stream.DoubleStream;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -86,7 +86,9 @@ public final class NearDuplicates {
     // The first is the distance of the row to itself.
     double[] nearest =
         smallest(
-            Arrays.stream(squares), Math.min(MAX_CLUSTER_ROWS, squares.length / MIN_CLUSTERS) + 1);
+            squares.length,
+            other -> squares[other],
+            Math.min(MAX_CLUSTER_ROWS, squares.length / MIN_CLUSTERS) + 1);
     for (int size = nearest.length - 1; size > 1; size--) {
       if (nearest[size] > GAP * GAP * nearest[size - 1]) {
         return size;
@@ -103,18 +105,18 @@ public final class NearDuplicates {
   }
 
   /** Returns the {@code count} smallest values in ascending order, without sorting the others. */
-  static double[] smallest(DoubleStream values, int count) {
+  static double[] smallest(int size, IntToDoubleFunction values, int count) {
     double[] kept = new double[count];
     Arrays.fill(kept, Double.POSITIVE_INFINITY);
-    values.forEachOrdered(
-        value -> {
-          if (value < kept[count - 1]) {
-            int found = Arrays.binarySearch(kept, value);
-            int at = found < 0 ? -found - 1 : found;
-            System.arraycopy(kept, at, kept, at + 1, count - 1 - at);
-            kept[at] = value;
-          }
-        });
+    for (int i = 0; i < size; i++) {
+      double value = values.applyAsDouble(i);
+      if (value < kept[count - 1]) {
+        int found = Arrays.binarySearch(kept, value);
+        int at = found < 0 ? -found - 1 : found;
+        System.arraycopy(kept, at, kept, at + 1, count - 1 - at);
+        kept[at] = value;
+      }
+    }
     return kept;
   }
 }

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -49,10 +48,8 @@ public record Outliers(String column, String extreme, BitSet rows) {
     static Range of(int size, IntToDoubleFunction values, int trimmed) {
       IntToDoubleFunction negated = row -> -values.applyAsDouble(row);
       return new Range(
-          NearDuplicates.smallest(IntStream.range(0, size).mapToDouble(values), trimmed + 1)[
-              trimmed],
-          -NearDuplicates.smallest(IntStream.range(0, size).mapToDouble(negated), trimmed + 1)[
-              trimmed]);
+          NearDuplicates.smallest(size, values, trimmed + 1)[trimmed],
+          -NearDuplicates.smallest(size, negated, trimmed + 1)[trimmed]);
     }
 
     boolean isFarFrom(double value) {
@@ -130,16 +127,15 @@ public record Outliers(String column, String extreme, BitSet rows) {
       double harmless,
       Supplier<Range> ofReference,
       double minShare) {
-    IntPredicate isLarge = row -> Math.abs(values.applyAsDouble(row)) > harmless;
-    if (IntStream.range(0, size).noneMatch(isLarge)) {
-      return Optional.empty();
-    }
-    Range range = ofReference.get();
     BitSet rows = new BitSet();
-    IntStream.range(0, size)
-        .filter(isLarge)
-        .filter(row -> range.isFarFrom(values.applyAsDouble(row)))
-        .forEach(rows::set);
+    Range range = null;
+    for (int row = 0; row < size; row++) {
+      double value = values.applyAsDouble(row);
+      if (Math.abs(value) > harmless) {
+        range = range == null ? ofReference.get() : range;
+        rows.set(row, range.isFarFrom(value));
+      }
+    }
     int count = rows.cardinality();
     if (count == 0 || count == size || count > Math.max(1, size / ROWS_PER_OUTLIER)) {
       return Optional.empty();

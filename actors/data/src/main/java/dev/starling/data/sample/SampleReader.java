@@ -18,11 +18,9 @@ import dev.starling.data.preprocessing.Moments;
 import dev.starling.data.preprocessing.RobustScaling;
 import dev.starling.data.preprocessing.SampleBlock;
 import dev.starling.data.table.block.ColumnBlock;
-import dev.starling.data.table.survey.ColumnSummary;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
@@ -222,18 +220,16 @@ public final class SampleReader {
    */
   private DataSchema standardized(DataSchema plain) {
     int[] numeric = plain.numericColumns();
-    List<ColumnSummary> columns =
-        Stream.generate(ColumnSummary::new).limit(numeric.length).toList();
+    List<Moments> columns = Stream.generate(Moments::new).limit(numeric.length).toList();
     Moments ofTargets = new Moments();
     forEachFitted(
         row -> true,
         block -> {
-          Parallel.forEach(
-              numeric.length, i -> columns.get(i).addNumbers(block.column(numeric[i])));
+          Parallel.forEach(numeric.length, i -> columns.get(i).add(block.column(numeric[i])));
           Arrays.stream(block.targets()).forEach(ofTargets::add);
         });
     return plain.rescaled(
-        i -> columns.get(Arrays.binarySearch(numeric, i)).moments().scale(), ofTargets.scale());
+        i -> columns.get(Arrays.binarySearch(numeric, i)).scale(), ofTargets.scale());
   }
 
   /** Fits the scales, stores the scaled rows, and then fits the medians on those. */
@@ -255,26 +251,26 @@ public final class SampleReader {
     int width = rows.layout().values();
     allocate(width);
     int[] next = new int[sizes.length];
-    Parallel.<Map.Entry<float[], double[]>>inOrder(
+    Scale ofTarget = schema.target().scale();
+    Parallel.<float[][]>inOrder(
         ColumnBlock.maxAhead(width),
         tasks ->
             file.forEachBlock(
-                row -> true,
-                block -> tasks.accept(() -> Map.entry(rows.store(block), block.targets()))),
-        block -> append(block.getKey(), block.getValue(), width, schema.target().scale(), next));
+                any -> true,
+                block -> {
+                  float[][] sets = new float[block.rows()][];
+                  int[] offsets = new int[sets.length];
+                  int first = Arrays.stream(next).sum();
+                  for (int row = 0; row < sets.length; row++) {
+                    int part = partOf[first + row];
+                    sets[row] = features[part];
+                    offsets[row] = next[part] * width;
+                    targets[part][next[part]++] = ofTarget.apply(block.targets()[row]);
+                  }
+                  tasks.accept(() -> rows.store(block, sets, offsets));
+                }),
+        stored -> {});
     return this;
-  }
-
-  /**
-   * @param next the number of rows that each split has so far
-   */
-  private void append(float[] stored, double[] ofRows, int width, Scale ofTarget, int[] next) {
-    int first = Arrays.stream(next).sum();
-    for (int row = 0; row < ofRows.length; row++) {
-      int part = partOf[first + row];
-      System.arraycopy(stored, row * width, features[part], next[part] * width, width);
-      targets[part][next[part]++] = ofTarget.apply(ofRows[row]);
-    }
   }
 
   private void allocate(int width) {

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -95,22 +96,21 @@ public final class SplitWarnings {
     if (train.size() < MIN_ROWS || columns.size() > MAX_COLUMNS) {
       return List.of();
     }
-    int size = Math.min(train.size(), MAX_ROWS);
-    int[] rows =
-        IntStream.range(0, size).map(i -> (int) ((long) i * train.size() / size)).toArray();
-    double[] targets = Arrays.stream(rows).mapToDouble(train::target).toArray();
+    DataSet rows = train.sample(MAX_ROWS);
+    int size = rows.size();
+    double[] targets = IntStream.range(0, size).mapToDouble(rows::target).toArray();
     List<String> warnings = new ArrayList<>();
     int first = 0;
     for (FeatureColumn column : columns) {
       // A numeric column's first feature, or the index of a categorical column's category.
-      double[] values = Arrays.stream(rows).mapToDouble(train.storedValues(first)).toArray();
+      IntToDoubleFunction values = rows.storedValues(first);
       first += column.features();
       if (leaks(values, targets, column.isCategorical(), train.classes())) {
         warnings.add(
             "warning: column '%s' alone predicts the target almost perfectly; if it is derived from the target, exclude it with --without"
                 .formatted(column.name()));
       } else if (IDENTIFIER.matcher(column.name()).matches()
-          && Arrays.stream(values).distinct().count() == values.length) {
+          && IntStream.range(0, size).mapToDouble(values).distinct().count() == size) {
         warnings.add(
             "warning: column '%s' seems to identify rows; exclude it with --without"
                 .formatted(column.name()));
@@ -119,19 +119,36 @@ public final class SplitWarnings {
     return warnings.subList(0, Math.min(MAX_LISTED, warnings.size()));
   }
 
-  private static boolean leaks(double[] values, double[] targets, boolean isCategory, int classes) {
+  private static boolean leaks(
+      IntToDoubleFunction values, double[] targets, boolean isCategory, int classes) {
     if (classes == 0) {
       SimpleRegression line = new SimpleRegression();
-      IntStream.range(0, values.length).forEach(i -> line.addData(values[i], targets[i]));
+      IntStream.range(0, targets.length)
+          .forEach(i -> line.addData(values.applyAsDouble(i), targets[i]));
       return !isCategory && 1 - line.getRSquare() <= LEAK_ERROR_SHARE;
     }
     int[] totals = new int[classes];
-    long[] sorted = new long[values.length];
-    for (int i = 0; i < values.length; i++) {
+    for (double target : targets) {
+      totals[(int) target]++;
+    }
+    int present = (int) Arrays.stream(totals).filter(count -> count > 0).count();
+    int constantErrors = targets.length - Arrays.stream(totals).max().orElseThrow();
+    double allowed = LEAK_ERROR_SHARE * constantErrors;
+    // A tenth of the rows clears most numbers. It has at most thrice the errors of all rows: a
+    // value's
+    // majority changes only where those have an error, and that adds at most two intervals.
+    return constantErrors >= MIN_GROUPS
+        && (isCategory || errors(values, targets, 10, false, present) <= 3 * allowed)
+        && errors(values, targets, 1, isCategory, present) <= allowed;
+  }
+
+  private static int errors(
+      IntToDoubleFunction values, double[] targets, int stride, boolean isCategory, int classes) {
+    long[] sorted = new long[targets.length / stride];
+    for (int i = 0; i < sorted.length; i++) {
       // These bits sort as the floats do, and the class follows them.
-      int bits = Float.floatToRawIntBits((float) values[i]);
-      sorted[i] = ((long) (bits ^ (bits >> 31 >>> 1)) << 32) | (long) targets[i];
-      totals[(int) targets[i]]++;
+      int bits = Float.floatToRawIntBits((float) values.applyAsDouble(i * stride));
+      sorted[i] = ((long) (bits ^ (bits >> 31 >>> 1)) << 32) | (long) targets[i * stride];
     }
     Arrays.sort(sorted);
     // Predict each value's majority class. Numbers must form one interval per class, and a category
@@ -150,9 +167,6 @@ public final class SplitWarnings {
       intervals += majority == previous ? 0 : 1;
       previous = majority;
     }
-    int present = (int) Arrays.stream(totals).filter(count -> count > 0).count();
-    errors += isCategory ? 0 : Math.max(0, intervals - present);
-    int constantErrors = values.length - Arrays.stream(totals).max().orElseThrow();
-    return constantErrors >= MIN_GROUPS && errors <= LEAK_ERROR_SHARE * constantErrors;
+    return errors + (isCategory ? 0 : Math.max(0, intervals - classes));
   }
 }

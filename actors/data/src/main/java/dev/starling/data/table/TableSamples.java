@@ -179,10 +179,7 @@ record TableSamples(
   private static void addCells(Column cells, int firstRow, int column, Cells.Sink sink) {
     long[] codes = new long[cells.entries()];
     Arrays.setAll(codes, cells::code);
-    char[] entries = cells.codes();
-    for (int row = 0; row < entries.length; row++) {
-      sink.add(firstRow + row, column, codes[entries[row]]);
-    }
+    sink.add(firstRow, column, cells.codes(), codes);
   }
 
   @Override

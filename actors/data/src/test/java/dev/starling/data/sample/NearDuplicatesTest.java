@@ -13,7 +13,7 @@ class NearDuplicatesTest {
   void shouldSelectTheSmallestDistancesAsASortWould(int count) {
     double[] values = new SplittableRandom(count).ints(500, 0, 200).asDoubleStream().toArray();
 
-    assertThat(NearDuplicates.smallest(Arrays.stream(values), count))
+    assertThat(NearDuplicates.smallest(values.length, i -> values[i], count))
         .isEqualTo(Arrays.stream(values).sorted().limit(count).toArray());
   }
 }

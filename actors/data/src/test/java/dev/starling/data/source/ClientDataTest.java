@@ -365,4 +365,20 @@ class ClientDataTest {
             note -> assertThat(note).contains("'order_id' seems to identify rows"),
             note -> assertThat(note).contains("'paid' alone predicts the target"));
   }
+
+  @Test
+  void shouldWarnOfANumberThatLeaksInAllButAFewRows() throws IOException {
+    Path file =
+        write(
+            "dose.csv",
+            "dose,noise,state",
+            3000,
+            i -> i * 0.5 + "," + i * 37 % 1009 + (i < 1500 == (i % 1000 != 7) ? ",ill" : ",well"));
+
+    assertThat(DataSources.open(file.toString(), SEED).notes())
+        .filteredOn(note -> note.contains("alone predicts"))
+        .singleElement()
+        .asString()
+        .contains("'dose'");
+  }
 }

@@ -161,7 +161,7 @@ public final class RunEvaluator {
       classes = test.classes();
       metrics = test.metrics();
       clients.evaluate(directory, outcome);
-      Optional<DataSet> seen = train.map(RunEvaluator::sampleOf);
+      Optional<DataSet> seen = train.map(part -> part.sample(MAX_SEEN));
       fit =
           seen.map(part -> new EvaluationSet(part, evaluationSet.target()))
               .map(part -> FitSummary.of(part.evaluate(kind, theta), test))
@@ -169,7 +169,7 @@ public final class RunEvaluator {
       weighted = weightedLoss(theta);
       weightedMetrics = weightedMetrics(theta);
       warmStart.ifPresent(from -> evaluateStart(from, theta));
-      notes.inspect(kind, theta, seen.orElseGet(() -> sampleOf(assembly.data().test())));
+      notes.inspect(kind, theta, seen.orElseGet(() -> assembly.data().test().sample(MAX_SEEN)));
       silentLinks = diagnoseLinks(outcome.measured(), theta);
     }
   }
@@ -218,7 +218,7 @@ public final class RunEvaluator {
             () ->
                 train
                     .filter(part -> part.weights() != null)
-                    .map(part -> Map.entry("training", sampleOf(part))));
+                    .map(part -> Map.entry("training", part.sample(MAX_SEEN))));
   }
 
   /** Returns null for a run without weights. */
@@ -239,14 +239,6 @@ public final class RunEvaluator {
                 WeightedMetrics.of(
                     set.getKey(), kind, theta, set.getValue(), evaluationSet.target(), metrics))
         .orElse(null);
-  }
-
-  /** Returns evenly spaced rows. */
-  private static DataSet sampleOf(DataSet part) {
-    int most = Math.min(part.size(), MAX_SEEN);
-    int[] rows = new int[most];
-    Arrays.setAll(rows, row -> (int) ((long) row * part.size() / most));
-    return part.subset(rows);
   }
 
   /**

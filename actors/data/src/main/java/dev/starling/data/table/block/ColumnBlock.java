@@ -41,6 +41,9 @@ public record ColumnBlock(
   /** With fewer rows, a wide table's dictionaries would cost more than its cells. */
   private static final int WIDE_ROWS = 2048;
 
+  /** So many repeated cells take no more memory than a distinct one. */
+  private static final int REPEATS = 4;
+
   /** Codes have 16 bits. */
   private static final int MAX_ROWS = 1 << 15;
 
@@ -54,6 +57,16 @@ public record ColumnBlock(
   public static int maxRows(int width) {
     int wanted = Math.min(MAX_ROWS, Math.max(WIDE_ROWS, CACHED_CELLS / width));
     return Math.max(1, Math.min(wanted, MAX_CELLS / width));
+  }
+
+  /**
+   * Returns more rows if the cells repeat, since each pass then pays for fewer dictionaries.
+   *
+   * @param entries the distinct cells of all columns in {@link #maxRows(int)} rows, at most
+   */
+  public static int maxRows(int width, long entries) {
+    int rows = maxRows(width);
+    return REPEATS * entries <= (long) rows * width ? Math.min(MAX_ROWS, REPEATS * rows) : rows;
   }
 
   /** Returns how many blocks may be decoded in advance; none if a few rows fill a block. */

@@ -76,10 +76,9 @@ public final class ColumnSurvey {
    * @param isTraining 1 for a training row, else 0
    */
   public void add(Column column, long[] lines, byte[] isTraining) {
-    if (dependsOnOrder(column)) {
-      addRows(column, lines, isTraining);
-    } else {
-      addEntries(column, lines, isTraining);
+    int from = dependsOnOrder(column) ? addRows(column, lines, isTraining) : 0;
+    if (from < lines.length) {
+      addEntries(column, from, lines, isTraining);
     }
   }
 
@@ -100,13 +99,18 @@ public final class ColumnSurvey {
     return false;
   }
 
-  private void addEntries(Column column, long[] lines, byte[] isTraining) {
+  private void addEntries(Column column, int firstRow, long[] lines, byte[] isTraining) {
     int[] all = new int[column.entries()];
     int[] inTraining = new int[all.length];
     long[] firstLines = new long[all.length];
-    histogram(column.codes(), lines, isTraining, all, inTraining, firstLines);
+    char[] codes = column.codes();
+    for (int row = codes.length - 1; row >= firstRow; row--) {
+      all[codes[row]]++;
+      inTraining[codes[row]] += isTraining[row];
+      firstLines[codes[row]] = lines[row];
+    }
     for (int entry = 0; entry < all.length; entry++) {
-      Kind kind = inspect(column, entry, firstLines[entry]);
+      Kind kind = all[entry] == 0 ? Kind.MISSING : inspect(column, entry, firstLines[entry]);
       count(kind, all[entry], inTraining[entry]);
       if (kind != Kind.MISSING) {
         texts.increase(
@@ -117,26 +121,16 @@ public final class ColumnSurvey {
     }
   }
 
-  private static void histogram(
-      char[] codes,
-      long[] lines,
-      byte[] isTraining,
-      int[] all,
-      int[] inTraining,
-      long[] firstLines) {
-    for (int row = codes.length - 1; row >= 0; row--) {
-      all[codes[row]]++;
-      inTraining[codes[row]] += isTraining[row];
-      firstLines[codes[row]] = lines[row];
-    }
-  }
-
-  private void addRows(Column column, long[] lines, byte[] isTraining) {
+  /** Adds rows one by one while their order matters, and returns their number. */
+  private int addRows(Column column, long[] lines, byte[] isTraining) {
     Kind[] kinds = new Kind[column.entries()];
     int[] indices = new int[kinds.length];
-    double[] numbers = column.perEntry(column::number);
     double[][] seconds = new double[times.isGivenUp() ? 0 : kinds.length][];
     for (int row = 0; row < lines.length; row++) {
+      // After a text, entries that went uncounted are numbered in the order of their next rows.
+      if (Integer.bitCount(row) == 1 && firstText.isEmpty() && !dependsOnOrder(column)) {
+        return row;
+      }
       int entry = column.codes()[row];
       if (kinds[entry] == null) {
         kinds[entry] = inspect(column, entry, lines[row]);
@@ -144,8 +138,9 @@ public final class ColumnSurvey {
       }
       Kind kind = kinds[entry];
       count(kind, 1, isTraining[row]);
-      counting = counting && kind == Kind.NUMBER && (rows == 1 || numbers[entry] == previous + 1);
-      previous = numbers[entry];
+      double number = column.number(entry);
+      counting = counting && kind == Kind.NUMBER && (rows == 1 || number == previous + 1);
+      previous = number;
       if (kind == Kind.MISSING) {
         continue;
       }
@@ -158,6 +153,7 @@ public final class ColumnSurvey {
       }
       texts.increase(isCounted ? indices[entry] : -1, 1, isTraining[row]);
     }
+    return lines.length;
   }
 
   /** Classifies an entry at its first row, and records what its repetitions cannot add to. */

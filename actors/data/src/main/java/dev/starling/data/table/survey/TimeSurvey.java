@@ -51,10 +51,10 @@ public final class TimeSurvey {
    */
   double inspect(Column column, int entry, double known, ReadingVersion reading, long line) {
     double seconds = Double.isNaN(known) ? column.epochSeconds(entry, order, reading) : known;
-    if (Double.isNaN(seconds)) {
-      addOther(column.text(entry), line);
-    } else {
+    if (!Double.isNaN(seconds)) {
       addTime(seconds);
+    } else if (firstOther.isEmpty()) {
+      addOther(column.text(entry), line);
     }
     return seconds;
   }
