@@ -177,6 +177,11 @@ def table_rows(bench: Bench, shape: str) -> Iterator[Row]:
         return in_python(lambda model, table: model.predict(table.iloc[:, :-1]),
                          lambda model, table: model.predict_proba(table.iloc[:, :-1]), rows)
 
+    def training() -> tuple[Work, Work]:
+        importlib.import_module("lightgbm")
+        table = pd.read_parquet(bench.table(shape))
+        return bench.call("train", table, model="tabular", no_baselines=True), lambda: peers.fit(table)
+
     yield row(f"train tabular, command, {shape}", "LightGBM", lambda: (
         bench.command(f"train --data {bench.table(shape)} --model tabular --no-baselines --out OUT"), fit()))
     yield row(f"predict, command, {shape}", "LightGBM", lambda: (
@@ -195,9 +200,7 @@ def table_rows(bench: Bench, shape: str) -> Iterator[Row]:
             process(peers.predict_rows, bench.models(shape)[1], 20_000)))
     if shape == "small":
         yield row("train tabular, Java, small", "LightGBM", lambda: (bench.java("train", bench.table(shape)), fit()))
-        yield row("train tabular, Python, small", "LightGBM", lambda: (
-            bench.call("train", table := pd.read_parquet(bench.table(shape)), model="tabular", no_baselines=True),
-            lambda: peers.fit(table)))
+        yield row("train tabular, Python, small", "LightGBM", training)
 
 
 def loading_row(bench: Bench, shape: str, form: str) -> Row:

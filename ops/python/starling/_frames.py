@@ -6,7 +6,7 @@ import io
 import sys
 from collections import Counter
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Container
+from typing import TYPE_CHECKING, Any, Callable, Container
 
 from ._files import PRIVATE, digest, temporary_folder
 
@@ -32,7 +32,7 @@ def store(frame: DataFrame, folder: Path, untimed: Container[str] = (), argument
     folder.mkdir(parents=True, exist_ok=True)
     with temporary_folder(folder) as temporary:
         written = temporary / "data.parquet"
-        _write(frame, written)
+        _write(frame, lambda each, index: each.to_parquet(written, engine="pyarrow", index=index))
         written.chmod(PRIVATE)
         with written.open("rb") as file:
             stored = folder.absolute() / f"data-{digest(iter(lambda: file.read(1 << 20), b''))}.parquet"
@@ -77,23 +77,49 @@ def as_timestamps(column: Series) -> Series:
 def store_briefly(frame: DataFrame, folder: Path, untimed: Container[str]) -> Path:
     """Writes a file that is read once, so that compression, or a dictionary of floats, would only cost time."""
     frame, file = _prepared(frame, untimed, "data"), folder / "data.parquet"
-    repetitive = [str(name) for name, dtype in zip(frame.columns.tolist(), frame.dtypes) if dtype.kind != "f"]
-    _write(frame, file, compression=None, use_dictionary=repetitive)
+    parquet = require("pyarrow.parquet", "a DataFrame as data")
+
+    def write(each: DataFrame, has_index: bool) -> None:
+        table = _arrow_table(each, has_index)
+        repetitive = [str(name) for name, dtype in zip(each.columns.tolist(), each.dtypes) if dtype.kind != "f"]
+        parquet.write_table(table, file, compression=None, use_dictionary=repetitive)
+
+    _write(frame, write)
     return file
 
 
-def _write(frame: DataFrame, file: Path, **options: Any) -> None:
+def _arrow_table(frame: DataFrame, has_index: bool) -> Any:
+    """Converts NumPy's numbers in blocks, because `Table.from_pandas` makes a Series and metadata of every column."""
+    pyarrow, numpy = sys.modules["pyarrow"], sys.modules["numpy"]
+    names, levels = list(map(str, frame.columns.tolist())), set(map(str, frame.index.names))
+    numbers: dict[Any, list[int]] = {}
+    others: list[int] = []
+    for position, dtype in enumerate(frame.dtypes.tolist()):
+        # `from_pandas` renames an index if it sees a column of the same name.
+        is_number = isinstance(dtype, numpy.dtype) and dtype.kind in "biuf" and names[position] not in levels
+        (numbers.setdefault(dtype, []) if is_number else others).append(position)
+    rest = pyarrow.Table.from_pandas(frame.take(others, axis="columns"), preserve_index=has_index)
+    arrays = dict(zip([*others, *range(len(names), len(names) + frame.index.nlevels)], rest.columns))
+    for positions in numbers.values():
+        block = frame.take(positions, axis="columns").to_numpy().T
+        arrays.update(zip(positions, (pyarrow.array(values, from_pandas=True) for values in block)))
+    return pyarrow.table([arrays[position] for position in sorted(arrays)], names + rest.column_names[len(others):],
+                         metadata=rest.schema.metadata)
+
+
+def _write(frame: DataFrame, write: Callable[[DataFrame, bool], object]) -> None:
+    """Calls `write` with the frame and whether to keep its index, and again with texts for what Parquet refuses."""
     # An index is never a feature, but options such as holdout_by can use a named one.
     has_index = any(name is not None for name in frame.index.names)
     try:
-        frame.to_parquet(file, engine="pyarrow", index=has_index, **options)
+        write(frame, has_index)
     except _refusals():
         pandas = sys.modules["pandas"]
         columns = [writable(column).array for _, column in frame.items()]
         levels = [writable(frame.index.get_level_values(i).to_series()).array for i in range(frame.index.nlevels)]
         index = pandas.MultiIndex.from_arrays(levels, names=frame.index.names)
         plain = pandas.DataFrame(dict(enumerate(columns)), index=index).set_axis(frame.columns, axis="columns")
-        plain.to_parquet(file, engine="pyarrow", index=has_index, **options)
+        write(plain, has_index)
 
 
 def writable(column: Series) -> Series:

@@ -16,7 +16,7 @@ from support import TIMEOUT_SECONDS, has_ended, until
 
 import starling
 from starling._launcher import find_installation
-from starling._frames import store
+from starling._frames import store, store_briefly
 from starling._labels import restore_labels, save_labels
 
 pandas = pytest.importorskip("pandas")
@@ -323,6 +323,24 @@ def test_columns_and_indices_that_parquet_refuses_keep_their_missing_values():
     stored = pandas.read_parquet(store(frame, Path())).reset_index()
 
     assert list(stored.iloc[1]) == ["(2, 4]", "a", 2, "(2, 4]", "1"] and stored.iloc[2].isna().sum() == 4
+
+
+@pytest.mark.parametrize("change", [
+    lambda frame: frame, lambda frame: frame[:0], lambda frame: frame[["x", "n"]], lambda frame: frame[["ward"]],
+    lambda frame: frame.set_index("n"), lambda frame: frame.set_index(["n", "x"], drop=False),
+    lambda frame: frame.assign(mixed=[1, "a", None]), lambda frame: pandas.DataFrame(numpy.eye(3)[::-1]),
+    lambda frame: frame.set_axis(pandas.MultiIndex.from_product([[1, 2], list("abcd")]), axis="columns")])
+def test_a_frame_is_stored_for_a_prediction_with_the_columns_that_it_has_for_training(change):
+    import pyarrow.parquet
+    frame = change(pandas.DataFrame({
+        "x": [0.1, numpy.nan, numpy.inf], "ward": pandas.Categorical(["a", None, "NA"]), "n": [2 ** 62 + 1, 0, -1],
+        "single": numpy.array([0.1, 2, numpy.nan], "f4"), "wait": pandas.to_timedelta([1, 2, None], unit="s"),
+        "y": numpy.nan, "flag": [True, False, True], "count": pandas.array([1, None, 3], "Int8")}))
+
+    brief, lasting = (pyarrow.parquet.read_table(write(frame, Path(), ())) for write in (store_briefly, store))
+
+    assert brief.equals(lasting)
+    pandas.testing.assert_frame_equal(brief.to_pandas(), lasting.to_pandas())
 
 
 def test_an_experiment_of_keywords_on_a_dataframe_resumes_with_more_seeds():

@@ -11,6 +11,8 @@ final class EmbeddingBlock implements InputBlock {
   interface Lookup {
     void initialise(ParameterVector theta, RandomStream random);
 
+    default void freeze(ParameterVector theta) {}
+
     /**
      * Writes the column's vector for each row to its {@link Place} in {@code outputs}.
      *
@@ -91,6 +93,11 @@ final class EmbeddingBlock implements InputBlock {
     for (Lookup lookup : lookups) {
       lookup.initialise(theta, random);
     }
+  }
+
+  @Override
+  public void freeze(ParameterVector theta) {
+    List.of(lookups).forEach(lookup -> lookup.freeze(theta));
   }
 
   @Override

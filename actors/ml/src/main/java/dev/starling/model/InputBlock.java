@@ -21,6 +21,8 @@ interface InputBlock extends AutoCloseable {
 
   default void initialise(ParameterVector theta, RandomStream random) {}
 
+  default void freeze(ParameterVector theta) {}
+
   /**
    * Runs the forward pass of this block and of {@code first}.
    *

@@ -2,6 +2,7 @@ package dev.starling.model;
 
 import dev.starling.data.NearestName;
 import dev.starling.learning.stage.StageCut;
+import dev.starling.params.ParameterVector;
 import dev.starling.python.PythonCode;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +91,13 @@ public final class Models {
    */
   public static List<Layer> layers(Model model) {
     return model instanceof Network network ? network.layers() : List.of();
+  }
+
+  /** Lets a model keep what it derives from θ. Only predictions at the same θ may follow. */
+  public static void freeze(Model model, ParameterVector theta) {
+    if (model instanceof Network network) {
+      network.freeze(theta);
+    }
   }
 
   /**

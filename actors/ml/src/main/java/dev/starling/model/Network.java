@@ -195,6 +195,11 @@ final class Network implements Model {
     loss.toPredictions(outputs, last.outputs(), batch.rows());
   }
 
+  void freeze(ParameterVector theta) {
+    requireLength("θ", theta, parameters);
+    input.freeze(theta);
+  }
+
   /** Converts the output layer's raw values to predictions in place. */
   void toPredictions(float[] outputs, int rows) {
     loss.toPredictions(outputs, last.outputs(), rows);

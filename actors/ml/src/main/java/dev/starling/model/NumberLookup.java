@@ -15,7 +15,9 @@ final class NumberLookup implements EmbeddingBlock.Lookup {
   private final KnotTable knotTable;
 
   /** The table during the forward pass, and its gradient during the backward pass. */
-  private final float[] table;
+  private float[] table;
+
+  private boolean isFrozen;
 
   /** For each row, the lower of its two entries. */
   private final int[] lower;
@@ -47,10 +49,24 @@ final class NumberLookup implements EmbeddingBlock.Lookup {
     theta.set(place.parameter(), 1);
   }
 
+  /** Keeps a table of its own, whose sums would cost a single row more than its look-up. */
   @Override
-  public void forward(ParameterVector theta, Batch batch, RandomStream noise, float[] outputs) {
+  public void freeze(ParameterVector theta) {
+    table = new float[(knots.length + 1) * KnotTable.STRIDE];
+    fillTable(theta);
+    isFrozen = true;
+  }
+
+  private void fillTable(ParameterVector theta) {
     theta.copyTo(place.parameter(), table, 0, parameters);
     knotTable.fromParameters(table);
+  }
+
+  @Override
+  public void forward(ParameterVector theta, Batch batch, RandomStream noise, float[] outputs) {
+    if (!isFrozen) {
+      fillTable(theta);
+    }
     batch.copyNumbers(feature, weights);
     findBins(batch.rows());
     weigh(batch.rows());

@@ -6,9 +6,10 @@ import dev.starling.model.Models;
 import dev.starling.python.PythonCode;
 import dev.starling.python.StoredCode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.lang.ref.SoftReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 
 /**
  * A model loaded from disk: θ and its description.
@@ -17,6 +18,12 @@ import java.nio.file.Path;
  * @param theta must not be modified
  */
 public record SavedModel(Path file, ModelDescription description, float[] theta) {
+  /**
+   * The latest description by its text. A script predicts with one model many times, and parsing
+   * takes longer than a small prediction.
+   */
+  private static volatile SoftReference<Map.Entry<String, ModelDescription>> latest =
+      new SoftReference<>(null);
 
   /**
    * Loads a saved model.
@@ -116,10 +123,16 @@ public record SavedModel(Path file, ModelDescription description, float[] theta)
 
   private static ModelDescription readDescription(Path file) {
     try {
-      ModelDescription read = ModelJson.read(Files.readString(file, StandardCharsets.UTF_8));
+      String json = Files.readString(file);
+      Map.Entry<String, ModelDescription> known = latest.get();
+      if (known != null && known.getKey().equals(json)) {
+        return known.getValue();
+      }
+      ModelDescription read = ModelJson.read(json);
       if (!PythonCode.isNamedBy(read.model())) {
         requireItsOwnLayers(read);
       }
+      latest = new SoftReference<>(Map.entry(json, read));
       return read;
     } catch (IOException e) {
       throw new DataException(file + " cannot be read: " + e, e);

@@ -164,6 +164,15 @@ final class NetworkContractTest {
   }
 
   @Test
+  void shouldPredictTheSameBitsOnceItIsFrozen() {
+    float[] before = predictions(model);
+
+    Models.freeze(model, theta);
+
+    assertThat(predictions(model)).containsExactly(before).containsExactly(predictions(model));
+  }
+
+  @Test
   void shouldClipAndCutAllOfItsParametersOrRefuse() {
     if (!description.embeddings().isEmpty()) {
       assertThatIllegalArgumentException().isThrownBy(() -> new ClippedGradientSum(model, batch));

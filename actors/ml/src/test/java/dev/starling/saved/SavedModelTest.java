@@ -50,6 +50,16 @@ class SavedModelTest {
   }
 
   @Test
+  void shouldParseADescriptionAgainOnlyIfItsTextHasChanged() throws IOException {
+    assertThat(SavedModel.open(run).description()).isSameAs(SavedModel.open(run).description());
+
+    Files.writeString(
+        run.resolve("model.json"), ModelJson.write(DESCRIPTION).replace("\"1.2\"", "\"1.3\""));
+
+    assertThat(SavedModel.open(run).description().starling()).isEqualTo("1.3");
+  }
+
+  @Test
   void shouldOpenUnderANameOfTheUsers() throws IOException {
     Files.move(run.resolve("model.json"), run.resolve("plants.json"));
     Files.move(run.resolve("model.npy"), run.resolve("plants.npy"));

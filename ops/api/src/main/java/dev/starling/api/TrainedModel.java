@@ -2,6 +2,7 @@ package dev.starling.api;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
+import dev.starling.data.table.encoding.SampleEncoder;
 import dev.starling.ops.predict.Predictor;
 import dev.starling.ops.predict.Threshold;
 import dev.starling.saved.ModelJson;
@@ -13,9 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -23,7 +26,8 @@ import java.util.stream.IntStream;
  */
 public final class TrainedModel {
   private final SavedModel saved;
-  private final SampleFeatures features;
+  private final Set<String> names;
+  private final SampleEncoder encoder;
   private final Optional<Threshold> threshold;
   private final PredictorPool predictors;
 
@@ -33,7 +37,8 @@ public final class TrainedModel {
 
   private TrainedModel(SavedModel saved, Optional<Threshold> threshold) {
     this.saved = saved;
-    features = new SampleFeatures(saved.description().data());
+    names = new LinkedHashSet<>(columns());
+    encoder = new SampleEncoder(saved.description().data());
     this.threshold = threshold;
     predictors = new PredictorPool(saved);
   }
@@ -118,7 +123,13 @@ public final class TrainedModel {
    * @throws IllegalArgumentException for an unknown column, or a value that does not fit its column
    */
   public Prediction predict(Map<String, ?> cells) {
-    DataSet sample = features.of(cells);
+    for (String name : cells.keySet()) {
+      if (!names.contains(name)) {
+        throw new IllegalArgumentException(
+            "no column " + name + ": the columns are " + String.join(", ", names));
+      }
+    }
+    DataSet sample = encoder.row(cells);
     return predictors.apply(predictor -> predict(sample, predictor));
   }
 

@@ -46,8 +46,35 @@ record ColumnSample(
         cells[count++] = cell;
       }
     }
-    Arrays.sort(cells, 0, count);
-    return new ColumnSample(column, cells.length, missing, 0, zeros, Arrays.copyOf(cells, count));
+    return new ColumnSample(column, cells.length, missing, 0, zeros, sorted(cells, count));
+  }
+
+  /**
+   * Returns the first cells in ascending order, and overwrites them. This is a radix sort, because
+   * {@link Arrays#sort} would take longer than the model's predictions.
+   */
+  static float[] sorted(float[] cells, int count) {
+    float[] values = Arrays.copyOf(cells, count);
+    for (int shift = 0; shift < Float.SIZE; shift += Byte.SIZE) {
+      int[] ends = new int[1 << Byte.SIZE];
+      for (float value : values) {
+        ends[digit(value, shift)]++;
+      }
+      for (int digit = 1; digit < ends.length; digit++) {
+        ends[digit] += ends[digit - 1];
+      }
+      for (int i = count - 1; i >= 0; i--) {
+        cells[--ends[digit(values[i], shift)]] = values[i];
+      }
+      System.arraycopy(cells, 0, values, 0, count);
+    }
+    return values;
+  }
+
+  /** Returns a byte of an unsigned key that has the order of the floats. */
+  private static int digit(float value, int shift) {
+    int bits = Float.floatToRawIntBits(value);
+    return ((bits ^ ((bits >> 31) | Integer.MIN_VALUE)) >>> shift) & 0xFF;
   }
 
   private static ColumnSample ofCategories(FeatureColumn column, float[] cells) {

@@ -66,6 +66,7 @@ final class RowSample {
   List<ColumnSample> columns() {
     int rows = (int) Math.min(seen, cells[0].length);
     return IntStream.range(0, cells.length)
+        .parallel()
         .mapToObj(i -> ColumnSample.of(columns.get(i), Arrays.copyOf(cells[i], rows)))
         .toList();
   }

@@ -10,6 +10,7 @@ import dev.starling.data.NumberedColumns;
 import dev.starling.data.SourceKind;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.UnknownDataException;
+import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleReader;
 import dev.starling.data.sample.SchemaChange;
 import dev.starling.data.text.DataFile;
@@ -135,7 +136,7 @@ public final class DataSources {
    * Reads all samples of a file with an existing {@code schema}: its scales, its classes, and its
    * columns matched by name.
    *
-   * @param warnings receives the warnings about the files
+   * @param warnings receives the warnings about the files, and those of {@link #unknownCategories}
    * @throws DataException if the source is not a table or LIBSVM file, or does not match the schema
    */
   public static DataSet readAll(DataSource source, DataSchema schema, Consumer<String> warnings) {
@@ -150,8 +151,10 @@ public final class DataSources {
         source,
         schema,
         files -> {
-          DataSet all = SampleReader.all(files.samples(), schema);
+          SampleFile samples = files.samples();
+          DataSet all = SampleReader.all(samples, schema);
           files.warnings().forEach(note -> warnings.accept(note.text()));
+          samples.unknownCategories().forEach(warnings);
           return all;
         });
   }

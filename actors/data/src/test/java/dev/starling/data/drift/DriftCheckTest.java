@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -168,9 +170,25 @@ class DriftCheckTest {
 
   private static List<String> warnings(DataSchema model, List<ColumnProfile> known, Path file) {
     DataSource source = DataSource.parse(file.toString());
+    List<String> lines = new ArrayList<>();
     return new DriftCheck(model, known, true)
-        .add(DataSources.readAll(source, model, line -> {}))
-        .warnings(DataSources.unknownCategories(source, model));
+        .add(DataSources.readAll(source, model, lines::add))
+        .warnings(lines);
+  }
+
+  @Test
+  void shouldSortFloatsAsTheLibraryDoes() {
+    for (int count : new int[] {0, 1, 2, 1000}) {
+      float[] cells = new float[count + 3];
+      for (int i = 0; i < count; i++) {
+        float any = Float.intBitsToFloat(random.nextInt());
+        cells[i] = Float.isNaN(any) || i % 9 == 8 ? Math.copySign(0f, any) : any;
+      }
+      float[] expected = Arrays.copyOf(cells, count);
+      Arrays.sort(expected);
+
+      assertThat(ColumnSample.sorted(cells, count)).as("seed %d", SEED).isEqualTo(expected);
+    }
   }
 
   private static Path table(Random random, int rows, Consumer<Object[]> change) throws IOException {

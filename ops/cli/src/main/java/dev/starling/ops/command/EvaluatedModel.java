@@ -161,27 +161,23 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
     if (source.name().kind() == SourceKind.DATASET && wanted.part() == null) {
       return new EvaluatedModel(model, DataSources.readAll(source, known, warning -> {}));
     }
-    boolean isTable = source.isTable();
-    ReadingVersion reading = ReadingVersion.of(run.data().source());
-    if (isTable) {
-      source =
-          new DataSource(source.withOptions(Map.of(ReadingVersion.OPTION, reading.optionValue())));
+    if (!source.isTable()) {
+      return new EvaluatedModel(
+          model, wanted.partOrTest().of(DataSources.open(source, run.dataSeed(), known)));
     }
+    String reading = ReadingVersion.of(run.data().source()).optionValue();
+    DataSource table = new DataSource(source.withOptions(Map.of(ReadingVersion.OPTION, reading)));
     List<String> warnings = new ArrayList<>();
-    DataSet samples =
-        wanted.part() == null && isTable
-            ? DataSources.readAll(source, known, warnings::add)
-            : wanted.partOrTest().of(DataSources.open(source, run.dataSeed(), known));
-    if (isTable) {
-      warnings.addAll(
-          new DriftCheck(known, model.description().knownProfile(), true)
-              .add(samples)
-              .warnings(DataSources.unknownCategories(source, known)));
-    }
-    if (wanted.part() != null && isTable) {
+    DataSet samples;
+    if (wanted.part() == null) {
+      samples = DataSources.readAll(table, known, warnings::add);
+    } else {
+      samples = wanted.part().of(DataSources.open(table, run.dataSeed(), known));
+      warnings.addAll(DataSources.unknownCategories(table, known));
       warnings.add(newSplitWarning(wanted.data()));
     }
-    return new EvaluatedModel(model, samples, warnings);
+    DriftCheck drift = new DriftCheck(known, model.description().knownProfile(), true);
+    return new EvaluatedModel(model, samples, drift.add(samples).warnings(warnings));
   }
 
   /** A run's split depends on its seed, its options, its sharding and the order of the rows. */

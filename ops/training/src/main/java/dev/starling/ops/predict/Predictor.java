@@ -8,6 +8,7 @@ import dev.starling.model.Batch;
 import dev.starling.model.Evaluator;
 import dev.starling.model.Model;
 import dev.starling.model.ModelTraits;
+import dev.starling.model.Models;
 import dev.starling.params.ParameterVector;
 import dev.starling.saved.ModelDescription;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ public final class Predictor implements AutoCloseable {
     requireAllClasses();
     this.theta = ParameterVector.allocate(theta.length);
     this.theta.copyFrom(theta);
+    Models.freeze(model, this.theta);
     batch = Batch.allocate(rows, width);
     batchOutputs = new float[rows * model.outputs()];
   }
