@@ -32,9 +32,10 @@
  *   DataSet: one float per number or category
  * </pre>
  *
- * <p>A {@code ColumnBlock} has up to half a million cells, or two million if it is wide. Each of
- * its columns is a dictionary of typed values or texts, and a 16-bit code per row. Dates are
- * parsed, categories looked up and numbers scaled once per dictionary entry.
+ * <p>A {@code ColumnBlock} has up to half a million cells, or two million if it is wide, and four
+ * times as many where Parquet's dictionaries are small. Each of its columns is a dictionary of
+ * typed values or texts, and a 16-bit code per row. Dates are parsed, categories looked up and
+ * numbers scaled once per dictionary entry.
  *
  * <ul>
  *   <li>{@code TableFile} serves {@code train} and {@code evaluate}, and keeps its blocks in a
