@@ -53,6 +53,7 @@ public final class ArchiveWarmUp {
             cache,
             "--out",
             run),
+        command(train + "--data digits --no-baselines --out", folder.resolve("images")),
         command("predict", run, table, "--out", parquet),
         command(
             train + "--target size --no-baselines --set output.report=false",

@@ -11,19 +11,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes the plots, as SVG and PNG, and the HTML report of a finished run. Stateless. */
+/** Writes the plots, as SVG and PNG, and the HTML report of a finished run. Thread-safe. */
 public final class RunReport implements ReportWriter {
-  /** Keeps a site's workers from initializing Java 2D at the same time. */
+  /** Java 2D can deadlock if two threads initialize its classes. */
   private static final Object DRAWING = new Object();
+
+  private static boolean isWarm;
 
   @Override
   public void warmUp() {
     double[] ends = {0, 1};
     synchronized (DRAWING) {
+      if (isWarm) {
+        return;
+      }
       Plot plot =
           new Chart("x", "y").series("line", ends, ends, Pen.bold(Palette.BLUE)).plot("line", "");
       plot.toPng();
       plot.toSvg();
+      isWarm = true;
     }
   }
 
@@ -32,15 +38,20 @@ public final class RunReport implements ReportWriter {
     List<Plot> plots = new ArrayList<>(Plots.all(input));
     Optional<ModelSections> model = Optional.ofNullable(input.model()).map(ModelSections::new);
     model.ifPresent(sections -> plots.addAll(sections.plots()));
-    // The first plot is drawn alone: Java 2D can deadlock if two threads initialize its classes.
-    plots.stream().limit(1).forEach(plot -> write(directory, plot));
+    warmUp();
+    // SVG is drawn by one thread at a time, so all of it is one task.
     Parallel.forEach(
-        Math.max(1, plots.size()),
-        i -> {
-          if (i == 0) {
+        1 + plots.size(),
+        task -> {
+          if (task == 0) {
             directory.write(directory.report(), HtmlReport.render(input, plots, model));
+            plots.forEach(
+                plot ->
+                    directory.writePlot(
+                        plot.name(), "svg", plot.toSvg().getBytes(StandardCharsets.UTF_8)));
           } else {
-            write(directory, plots.get(i));
+            Plot plot = plots.get(task - 1);
+            directory.writePlot(plot.name(), "png", plot.toPng());
           }
         });
   }
@@ -57,10 +68,5 @@ public final class RunReport implements ReportWriter {
     synchronized (DRAWING) {
       return new SubmitterPage(results).render();
     }
-  }
-
-  private static void write(RunDirectory directory, Plot plot) {
-    directory.writePlot(plot.name(), "svg", plot.toSvg().getBytes(StandardCharsets.UTF_8));
-    directory.writePlot(plot.name(), "png", plot.toPng());
   }
 }
