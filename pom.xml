@@ -42,7 +42,8 @@
          tests themselves. -->
     <late.c2.jvm.flags>-XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=24000 -XX:Tier4CompileThreshold=600000 -XX:Tier4BackEdgeThreshold=1600000</late.c2.jvm.flags>
     <!-- Two JVMs share the cores, which leaves none for a concurrent collector. -->
-    <test.jvm.flags>-XX:+UseSerialGC -Xms512m ${late.c2.jvm.flags}</test.jvm.flags>
+    <computing.jvm.flags>-XX:+UseSerialGC -Xms512m ${late.c2.jvm.flags}</computing.jvm.flags>
+    <test.jvm.flags>${computing.jvm.flags}</test.jvm.flags>
     <!-- Bytecode verification slows every start. The tests of the archive and the wheel keep it. -->
     <unverified.jvm.flags>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</unverified.jvm.flags>
     <test.blas.kernels>Haswell</test.blas.kernels>

@@ -196,7 +196,8 @@
         <!-- Clusters of several processes need both cores to meet their timeouts. -->
         <test.processes>1</test.processes>
         <test.jar>${dist.directory}/starling-ops.jar</test.jar>
-        <test.class.archive>${project.build.directory}/test-jvms.jsa</test.class.archive>
+        <!-- Where bin/starling looks for its own, so that the Python tests need not write another. -->
+        <test.class.archive>${dist.directory}/starling-${java.specification.version}.jsa</test.class.archive>
       </properties>
       <build>
         <plugins>
@@ -213,7 +214,11 @@
                 </goals>
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
-                  <commandlineArgs>${starling.jvm.flags} ${short.lived.jvm.flags} -Djava.awt.headless=true -Xlog:disable "-XX:ArchiveClassesAtExit=${test.class.archive}" -cp "${test.jar}${path.separator}${dist.directory}/lib/*" dev.starling.ops.Starling train --quiet --learners 2 --data digits --model softmax --updates 1 --no-bounds --out target/class-archive-run</commandlineArgs>
+                  <commandlineArgs>${starling.jvm.flags} ${short.lived.jvm.flags} -Djava.awt.headless=true -Xlog:disable "-XX:ArchiveClassesAtExit=${test.class.archive}" -cp "${test.jar}${path.separator}${dist.directory}/lib/*" src/test/java/dev/starling/ops/ClusterWarmUp.java target/class-archive-run</commandlineArgs>
+                  <environmentVariables>
+                    <XDG_CONFIG_HOME>${project.build.directory}/test-config</XDG_CONFIG_HOME>
+                    <XDG_STATE_HOME>${project.build.directory}/test-state</XDG_STATE_HOME>
+                  </environmentVariables>
                 </configuration>
               </execution>
             </executions>

@@ -48,12 +48,16 @@ class ArchiveIT {
     Path script = python.resolve("examples/staleness_sweep.py");
     Map<String, String> environment =
         Map.of(
-            "STARLING_HOME", installation.home().toString(),
-            "PYTHONPATH", python.toString(),
+            "STARLING_HOME",
+            installation.home().toString(),
+            "STARLING_JAVA_OPTS",
+            StarlingJvm.SHORT_LIVED_OPTIONS,
+            "PYTHONPATH",
+            python.toString(),
             "PATH",
-                Path.of(System.getProperty("java.home"), "bin")
-                    + File.pathSeparator
-                    + System.getenv("PATH"));
+            Path.of(System.getProperty("java.home"), "bin")
+                + File.pathSeparator
+                + System.getenv("PATH"));
 
     Installation.Answer answer =
         installation.run(environment, 300, List.of(Pytest.CURRENT, "-B", script.toString(), "1"));

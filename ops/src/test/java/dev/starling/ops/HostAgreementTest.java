@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * stage depends on the step time, and only has to be present.
  *
  * <p>Three JVMs with two learners each send both within a node and between nodes. So for the paced
- * runs of other algorithms than the default, the comparison with one JVM is in the long tier.
+ * runs, the comparison with one JVM is in the long tier.
  */
 @Tag("system")
 class HostAgreementTest {
@@ -150,8 +150,18 @@ class HostAgreementTest {
 
   @Test
   void shouldAgreeOnAnchoredGossip() throws IOException {
+    assertAgreementOnAnchoredGossip(THREE_JVMS);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldAgreeOnAnchoredGossipInOneJvm() throws IOException {
+    assertAgreementOnAnchoredGossip(ONE_JVM);
+  }
+
+  private void assertAgreementOnAnchoredGossip(String command) throws IOException {
     assertAgreement(
-        List.of(ONE_JVM, THREE_JVMS),
+        List.of(command),
         "--algorithm anchored-gossip --gossip-rate 10 --lr 0.3 --no-bounds" + PACED,
         OF_ONE_HOST,
         "anchor.lagUpdates",
@@ -185,6 +195,7 @@ class HostAgreementTest {
   }
 
   @Test
+  @Tag("long")
   void shouldAgreeOnASynchronousAlgorithm() throws IOException {
     assertAgreementOnASynchronousAlgorithm(THREE_JVMS);
   }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,10 +29,19 @@ class InterruptedLocalRunTest {
 
   @TempDir private Path folder;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"INT", "TERM"})
-  void shouldSaveTheModelsWhenASignalReachesTheWholeProcessGroup(
-      String signal, @TempDir Path driverParent) throws Exception {
+  @Test
+  void shouldSaveTheModelsWhenSigintReachesTheWholeProcessGroup(@TempDir Path driverParent)
+      throws Exception {
+    assertSavesTheModels("INT", driverParent);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldDoSoOnSigterm(@TempDir Path driverParent) throws Exception {
+    assertSavesTheModels("TERM", driverParent);
+  }
+
+  private void assertSavesTheModels(String signal, Path driverParent) throws Exception {
     // A build in the background of a shell would pass an ignored SIGINT on.
     List<String> command = new ArrayList<>(List.of("setsid", "env", "--default-signal=INT"));
     // The nodes log how they end only with the logging of the product.

@@ -37,6 +37,7 @@ record Pytest(String python, Path folder) {
             .redirectOutput(output.toFile());
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().remove("STARLING_HOME");
+    builder.environment().put("STARLING_JAVA_OPTS", StarlingJvm.SHORT_LIVED_OPTIONS);
     Process process = builder.start();
     process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
     return new Installation.Answer(process.destroyForcibly().waitFor(), Files.readString(output));

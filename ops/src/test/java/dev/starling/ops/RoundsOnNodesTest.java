@@ -50,13 +50,6 @@ class RoundsOnNodesTest {
   }
 
   @Test
-  @Tag("system")
-  void shouldGiveTheModelsOfVirtualTimeWithOtherKindsOfMessages() throws Exception {
-    assertSameModelsAsSimulated(
-        List.of("sparta", "gradient-tracking", "choco", "streaming-diloco", "teleportation"));
-  }
-
-  @Test
   @Tag("long")
   void shouldGiveTheModelsOfVirtualTimeWithEveryAlgorithm() throws Exception {
     assertSameModelsAsSimulated(AlgorithmRegistry.names(Timing.SYNCHRONOUS));

@@ -55,6 +55,7 @@ class SitesTutorialTest {
   }
 
   @Test
+  @Tag("long")
   void shouldTrainThroughAnOpenVpnHubThatIsCutOffInMidRun() throws Exception {
     ManualPage page = ManualPage.named("sites").section("Sites behind firewalls");
     Path hub = Files.createDirectory(folder.resolve("hub"));

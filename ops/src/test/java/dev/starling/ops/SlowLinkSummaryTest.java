@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The summary of four simulated machines whose links need some 20 steps' time for one model. */
+@Tag("compute")
 class SlowLinkSummaryTest {
   private static final String SLOW = "--set machines.bandwidth=[2.5e5]";
 

@@ -6,12 +6,14 @@ import dev.starling.ops.process.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The summary of three simulated machines, one of which runs for a tenth of the time. */
+@Tag("compute")
 class SlowMachineSummaryTest {
   @TempDir private Path folder;
 

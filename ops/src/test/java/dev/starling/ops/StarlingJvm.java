@@ -11,10 +11,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds the command that starts Starling in a child JVM. The system tier runs the packaged jars
- * with the class data archive that its Maven profile writes; other tiers use the tests' class path.
+ * Builds the command that starts Starling in a child JVM. Under the Maven profile {@code system} it
+ * runs the packaged jars with the class data archive of {@link ClusterWarmUp}, and otherwise the
+ * tests' class path.
  */
 public final class StarlingJvm {
+  /** A value of STARLING_JAVA_OPTS with which the real start script's JVMs start sooner. */
+  static final String SHORT_LIVED_OPTIONS =
+      "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions"
+          + " -XX:ArchiveRelocationMode=0";
+
   private static final String ARCHIVE = System.getProperty("starling.test.class.archive");
   private static final String PACKAGED_JAR = System.getProperty("starling.test.jar");
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The target is a function of the row plus Gaussian noise, so the best possible RMSE on new rows is
  * that of the noise.
  */
+@Tag("compute")
 class TabularQualityTest {
   private static final long SEED = 1;
   private static final double NOISE = 0.5;

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Anchored gossip in virtual time, with the default seed. */
+@Tag("compute")
 class AnchoredGossipTest {
   private static final String SMALL =
       "data.source=digits run.model=softmax run.learners=8 run.updates=200 clock.kind=paced ";
@@ -82,7 +83,6 @@ class AnchoredGossipTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "run.learners=3 virtual.bursts=[0.33,0.33,0.33]",
         "run.learners=4 virtual.bursts=[0.5,0.5]",
         "run.learners=16 virtual.bursts=[0.5,0.5] data.split=sorted clock.lead=8 run.updates=800"
       })
@@ -92,7 +92,6 @@ class AnchoredGossipTest {
   }
 
   @Test
-  @Tag("compute")
   void shouldLearnSortedDataOnMachinesThatRunAlternately() {
     assertLearnsAlternately("run.learners=4 virtual.bursts=[0.5,0.5] data.split=sorted");
   }
@@ -102,6 +101,13 @@ class AnchoredGossipTest {
     // The default lead of two learners also bounds their updates without a push, which would hide
     // the lack of the drift limit.
     assertLearnsAlternately("run.learners=2 virtual.bursts=[0.5,0.5]", " clock.lead=8");
+  }
+
+  @Test
+  @Tag("long")
+  void shouldLearnOnThreeMachinesThatRunAlternately() {
+    // Three learners have the same bound as two.
+    assertLearnsAlternately("run.learners=3 virtual.bursts=[0.33,0.33,0.33]", " clock.lead=8");
   }
 
   private static void assertLearnsAlternately(String machines) {

@@ -199,8 +199,14 @@ class MachineExchangesTest {
     assertThat(shareOfPossibleSteps(outcome)).isGreaterThan(0.7);
   }
 
+  @Test
+  @Tag("long")
+  void shouldMixASortedTableWithAdamToo(@TempDir Path folder) throws IOException {
+    shouldMixASortedTableBeforeARunOfAutomaticLengthEnds("adam", folder);
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"sgd", "adam"})
+  @ValueSource(strings = "sgd")
   void shouldMixASortedTableBeforeARunOfAutomaticLengthEnds(String optimizer, @TempDir Path folder)
       throws IOException {
     Random random = new Random(1);

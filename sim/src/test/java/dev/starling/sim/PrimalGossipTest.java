@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import dev.starling.summary.MeasuredStaleness;
 import dev.starling.summary.RunSummariser;
 import dev.starling.summary.RunSummary;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Primal gossip in virtual time, with the default seed and steps of 1 ms. */
+@Tag("compute")
 class PrimalGossipTest {
   /** Small batches keep these runs far from overfitting the bundled images. */
   private static final String IMAGES =

@@ -13,10 +13,12 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The defaults bring a linear model close to the model that has generated the rows. */
+@Tag("compute")
 class LinearConvergenceTest {
   private static final long SEED = 5;
   private static final int COPIES = 80;

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * thing. Every message and answer of every site is compared with the wire format of 0.6, by its
  * kind and the whole path of each key.
  */
+@Tag("compute")
 class UpgradedSiteTest {
   private static final String POLICY_OF_0_6 =
       """

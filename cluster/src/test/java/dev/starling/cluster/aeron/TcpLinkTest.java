@@ -155,7 +155,7 @@ class TcpLinkTest {
   }
 
   @Test
-  @Tag("system")
+  @Tag("long")
   void shouldReceiveFromEightPeers() {
     List<DataPlane> peers = new ArrayList<>();
     try {

@@ -8,6 +8,7 @@ import dev.starling.measure.LaneCounter;
 import dev.starling.random.RandomStream;
 import dev.starling.run.RunDescription;
 import io.aeron.logbuffer.Header;
+import java.lang.management.ClassLoadingMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -47,6 +48,7 @@ final class FrameFuzz implements AutoCloseable {
           .filter(counter -> counter.name().startsWith("DROPPED_"))
           .toList();
 
+  private final ClassLoadingMXBean classes = ManagementFactory.getClassLoadingMXBean();
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private final RandomStream random;
   private final FrameMutator mutator;
@@ -164,10 +166,14 @@ final class FrameFuzz implements AutoCloseable {
     view.wrap(memory.address() + MAX_FRAME_BYTES - frame.length, frame.length);
     view.putBytes(0, frame);
     try {
+      long classesBefore = classes.getTotalLoadedClassCount();
       long heapBefore = threads.getCurrentThreadAllocatedBytes();
       lane.receiver.onFragment(view, 0, frame.length, header);
       long heap = threads.getCurrentThreadAllocatedBytes() - heapBefore;
-      assertThat(heap).as("heap bytes").isLessThanOrEqualTo(MAX_HEAP_BYTES);
+      // A JVM's first frames pay for loading classes, unless an earlier test has done so.
+      if (classes.getTotalLoadedClassCount() == classesBefore) {
+        assertThat(heap).as("heap bytes").isLessThanOrEqualTo(MAX_HEAP_BYTES);
+      }
       heapBytes += heap;
       requireOneFate(frame, dropped() - droppedBefore, lane.framesMixed() - mixedBefore, versions);
     } catch (RuntimeException | AssertionError fault) {

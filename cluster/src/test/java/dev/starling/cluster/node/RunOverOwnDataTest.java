@@ -87,6 +87,7 @@ class RunOverOwnDataTest {
   }
 
   @Test
+  @Tag("long")
   void shouldGoOnWithoutTheLearnersOfANodeThatHasGoneWithItsData() throws Exception {
     try (ClusterNode first = node("a");
         ClusterNode second = node("b", first);

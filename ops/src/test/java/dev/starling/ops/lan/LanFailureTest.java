@@ -212,6 +212,7 @@ class LanFailureTest {
   }
 
   @Test
+  @Tag("long")
   void shouldSendAgainAfterItsMediaDriverWasKilled() {
     int machine = cluster.youngest();
     LanJvm node = cluster.node(machine);
@@ -231,6 +232,7 @@ class LanFailureTest {
   }
 
   @Test
+  @Tag("long")
   void shouldTakeBackANodeThatStoodStill() {
     int machine = cluster.youngest();
     LanJvm node = cluster.node(machine);

@@ -27,6 +27,7 @@ class LanLinkTest {
   @TempDir private Path folder;
 
   @Test
+  @Tag("long")
   void shouldTellTheStalenessThatASlowLinkLetsItKeep() {
     try (Lan lan = Lan.of(NODES + 1, "a run over links that carry half of what the law asks for");
         LanCluster cluster = new LanCluster(lan, NODES + 1, folder)) {
@@ -62,6 +63,7 @@ class LanLinkTest {
   }
 
   @Test
+  @Tag("long")
   void shouldHoldTheStalenessTargetOnSlowLinksWithPushes() {
     try (Lan lan = Lan.of(NODES + 1, "a run with pushes over links of 20 Mbit/s");
         LanCluster cluster = new LanCluster(lan, NODES + 1, folder)) {

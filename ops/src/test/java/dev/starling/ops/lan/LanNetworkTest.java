@@ -58,6 +58,7 @@ class LanNetworkTest {
   }
 
   @Test
+  @Tag("long")
   void shouldNameTheNodeAndThePortThatAFirewallBlocks() {
     try (Lan lan = Lan.of(3, "doctor and a run behind firewalls");
         LanCluster cluster = new LanCluster(lan, 3, folder)) {

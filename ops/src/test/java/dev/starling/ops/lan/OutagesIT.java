@@ -27,6 +27,7 @@ class OutagesIT {
   }
 
   @Test
+  @Tag("long")
   void shouldGoOnWithThreeOfFiveWhenTwoAreCutOffOneAfterTheOther()
       throws IOException, InterruptedException {
     assertGoesWell("splits", Installation.ofBuild(folder));

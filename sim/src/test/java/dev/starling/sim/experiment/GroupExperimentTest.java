@@ -46,9 +46,17 @@ class GroupExperimentTest {
     assertThat(measured.get("staleness")).isCloseTo(target, within(0.2 * target));
   }
 
+  @Tag("long")
+  @ParameterizedTest(name = "{0} members, target {1}")
+  @CsvSource({"64, 8", "64, 32"})
+  void shouldKeepTheStalenessOfALargeGroupNearHigherTargets(int members, int target)
+      throws IOException {
+    shouldKeepTheStalenessWithinAFifthOfItsTarget(members, target);
+  }
+
   @Tag("compute")
   @ParameterizedTest(name = "{0} members, target {1}")
-  @CsvSource({"16, 8", "16, 32", "64, 4", "64, 8", "64, 32"})
+  @CsvSource({"16, 8", "16, 32", "64, 4"})
   void shouldKeepTheStalenessOfALargeGroupNearItsTarget(int members, int target)
       throws IOException {
     shouldKeepTheStalenessWithinAFifthOfItsTarget(members, target);

@@ -3,10 +3,12 @@ package dev.starling.sim.staleness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how staleness grows on sparser graphs at the same gossip rate. */
+@Tag("compute")
 class StalenessByTopologyTest {
   private static final int LEARNERS = 100;
   private static final int SEEDS = 10;

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * derivation in the Mitra and Ulukus model, r = 1 unless said otherwise. Accepted as {@link
  * Estimate#agreementWith} says, over 20 seeds from 1 on; 0 stands for λ = ln n.
  */
+@Tag("compute")
 class StalenessEngineTest {
   private static final int SEEDS = 20;
 
@@ -112,14 +113,13 @@ class StalenessEngineTest {
     "own-model, 1000, 1000, 8, .999",
     "last-updater, 1000, 0, 20, 1.083"
   })
-  @Tag("compute")
   void shouldMeetTheMeanStalenessOfTheSchemeWithAThousandLearners(
       String scheme, int n, double rate, double duration, double mean) {
     shouldMeetTheMeanStalenessOfTheScheme(scheme, n, rate, duration, mean);
   }
 
   @Test
-  @Tag("compute")
+  @Tag("long")
   void shouldAgeWithEachHopByItsDelayAmongTenThousandLearners() {
     shouldAgeWithEachHopByItsDelay(10_000, 1.827, 2);
   }

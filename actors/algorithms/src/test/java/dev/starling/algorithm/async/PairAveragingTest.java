@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.within;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.TestSettings;
 import dev.starling.topology.Topologies;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PairAveragingTest {
   private static final AlgorithmSettings PAIRS = TestSettings.of("ad-psgd", 1, 1, 0, 1);
 
   @Test
+  @Tag("compute")
   void shouldKeepTheSumWhateverBecomesOfMessages() {
     for (int seed = 0; seed < 1_000; seed++) {
       int learners = 3 + seed % 6;

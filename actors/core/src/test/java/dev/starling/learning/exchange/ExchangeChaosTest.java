@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * that they overtake each other, and while every learner trains. The gradients do not depend on the
  * models, so the sum is known: that of the starts, less all steps.
  */
+@Tag("compute")
 class ExchangeChaosTest {
   private static final int SCHEDULES = 2_000;
   private static final int PARAMETERS = 9;

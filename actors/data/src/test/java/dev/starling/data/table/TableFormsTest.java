@@ -11,6 +11,7 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,7 @@ class TableFormsTest {
   }
 
   @Test
+  @Tag("compute")
   void shouldReadRandomTablesTheSameInRandomForms() throws IOException {
     for (int seed = 0; seed < TABLES; seed++) {
       RandomStream random = RandomStream.named(seed, "forms", 0);

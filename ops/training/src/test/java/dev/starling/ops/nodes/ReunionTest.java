@@ -56,6 +56,7 @@ class ReunionTest {
   }
 
   @Test
+  @Tag("long")
   void shouldComeTogetherByOneListAndAgainWhenOneOfThemRestartsAlone() throws Exception {
     List<HostPort> list = freePorts();
     start("n1", list.get(0), list);
