@@ -7,7 +7,6 @@ import java.math.MathContext;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.apache.commons.math3.util.KthSelector;
 
 /**
  * The sampled rows of one column. Zeros are set apart, since no change of the unit moves them.
@@ -107,7 +106,8 @@ record ColumnSample(
     double fence = FENCE * (high - low);
     double[] magnitudes = new double[values.length];
     Arrays.setAll(magnitudes, i -> Math.abs(scale().undo(values[i])));
-    double smallest = new KthSelector().select(magnitudes, null, (int) (TAIL * values.length));
+    // They fall and then rise, which a sort merges at once, and which is quickselect's worst case.
+    Arrays.sort(magnitudes);
     return new ColumnProfile(
         rows,
         missing,
@@ -117,7 +117,7 @@ record ColumnSample(
             shortest(scale().apply(Math.max(quantile(0), low - fence))),
             shortest(scale().apply(Math.min(quantile(1), high + fence)))),
         IntStream.range(1, 10).mapToObj(decile -> quantile(decile / 10.0)).toList(),
-        round(BigDecimal.valueOf(smallest), 3));
+        round(BigDecimal.valueOf(magnitudes[(int) (TAIL * values.length)]), 3));
   }
 
   /** Returns a quantile of the values, of which there must be one, in the column's unit. */

@@ -135,8 +135,7 @@ public final class SplitWarnings {
     int constantErrors = targets.length - Arrays.stream(totals).max().orElseThrow();
     double allowed = LEAK_ERROR_SHARE * constantErrors;
     // A tenth of the rows clears most numbers. It has at most thrice the errors of all rows: a
-    // value's
-    // majority changes only where those have an error, and that adds at most two intervals.
+    // value's majority changes only where those have an error, which adds at most two intervals.
     return constantErrors >= MIN_GROUPS
         && (isCategory || errors(values, targets, 10, false, present) <= 3 * allowed)
         && errors(values, targets, 1, isCategory, present) <= allowed;
