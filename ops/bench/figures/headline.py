@@ -12,9 +12,9 @@ Range = tuple[Figure, Figure]
 
 ONE: Range = (Figure(1), Figure(1))
 UNKNOWN = "unknown"
-HEADER = "| Task | Measure | Starling | Compared with | Outcome |\n|---|---|---|---|---|\n"
-# A comment would end a Markdown table, so the rows are recognized by the link in their first cell.
-GENERATED_ROWS = re.compile(re.escape(HEADER) + r"(?:\| [^|\n]*\(figures\.md#.*\n)*")
+MARKER = "<!-- ops/bench/figures generates a table of its saved comparisons here -->\n"
+HEADER = "\n| Task | Measure | Starling | Compared with | Outcome |\n|---|---|---|---|---|\n"
+GENERATED_TABLE = re.compile(rf"{re.escape(MARKER)}(?:{re.escape(HEADER)}(?:\|.*\n)*)?")
 
 
 def range_of(it: Measured, least: str, most: str) -> Range:
@@ -95,8 +95,9 @@ def rows(results: Results) -> str:
 
 
 def with_rows(page: str, results: Results) -> str:
-    """Replaces the table's first rows, which link to figures.md, and keeps the hand-written ones after them."""
-    text, found = GENERATED_ROWS.subn(lambda _: HEADER + rows(results), page)
+    """Replaces the table after the marker. Without a saved comparison, the page has no table."""
+    table = rows(results)
+    text, found = GENERATED_TABLE.subn(lambda _: MARKER + (table and HEADER + table), page)
     if found != 1:
-        raise ValueError(f"docs/performance.md must have one table of results, but has {found}")
+        raise ValueError(f"docs/performance.md must have one line {MARKER.strip()}, but has {found}")
     return text

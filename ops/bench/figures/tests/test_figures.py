@@ -17,7 +17,7 @@ from processes import Failure, Session  # noqa: E402
 
 MACHINE = {"processor": "2 cores", "system": "Linux", "java": "17", "torch": "2.10.0", "commit": "abc"}
 OLD_ROW = "| [old](figures.md#throughput) | 1 |\n"
-PERFORMANCE = f"[Text](figures.md#machine)\n\n{headline.HEADER}{2 * OLD_ROW}| [by hand](tabular.md) | 2 |\n"
+PERFORMANCE = f"Text\n\n{headline.MARKER}{headline.HEADER}{2 * OLD_ROW}\n| by hand | 2 |\n"
 
 
 def result(*records, **machine):
@@ -66,20 +66,20 @@ def test_a_measurement_without_a_result_has_only_its_command():
     assert "| 1,500 samples/s |" in figures and "`adamw`" not in figures and "`adamw`" in commands
 
 
-def test_only_the_rows_that_link_to_the_figures_change():
+def test_only_the_table_after_the_marker_changes():
     once = headline.with_rows(PERFORMANCE, ALL_TAKEN)
     assert once == PERFORMANCE.replace(2 * OLD_ROW, headline.rows(ALL_TAKEN))
     assert headline.with_rows(once, ALL_TAKEN) == once
 
 
-def test_rows_return_to_a_table_that_has_lost_them_all():
+def test_the_table_is_absent_without_results_and_returns_with_them():
     emptied = headline.with_rows(PERFORMANCE, {})
-    assert emptied == PERFORMANCE.replace(2 * OLD_ROW, "")
+    assert emptied == PERFORMANCE.replace(headline.HEADER + 2 * OLD_ROW, "")
     assert headline.with_rows(emptied, ALL_TAKEN) == headline.with_rows(PERFORMANCE, ALL_TAKEN)
 
 
 @pytest.mark.parametrize("blocks", [0, 2])
-def test_the_page_on_performance_needs_one_table_of_results(blocks):
+def test_the_page_on_performance_needs_one_marker(blocks):
     with pytest.raises(ValueError, match=f"but has {blocks}"):
         headline.with_rows(blocks * PERFORMANCE, {})
 
