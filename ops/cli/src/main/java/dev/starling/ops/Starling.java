@@ -20,6 +20,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -72,7 +73,7 @@ public final class Starling implements Runnable {
   /** Runs one command and always exits the JVM afterwards. */
   public static void main(String[] args) {
     DnsCache.shorten();
-    if (args.length > 0 && WITH_AKKA.contains(args[0])) {
+    if (args.length > 0 && WITH_AKKA.contains(args[0]) && !List.of(args).contains("--dry-run")) {
       // Searches all jars while the options are parsed. The library caches the result.
       Daemons.start("akka-defaults", ConfigFactory::defaultReference);
     }

@@ -126,8 +126,9 @@ final class ColumnDecoder {
       if (id >= 0 && entryOfId[id] == Column.EMPTY) {
         entryOfId[id] = (char) cells.entry().applyAsInt(new DictionaryValue(id), column);
       }
-      column.add(id < 0 ? Column.EMPTY : entryOfId[id]);
+      ranks[row] = id < 0 ? Column.EMPTY : entryOfId[id];
     }
+    column.add(ranks, rows);
   }
 
   private void addValues(int[] ranks, int rows, int values, ColumnBuilder column) {

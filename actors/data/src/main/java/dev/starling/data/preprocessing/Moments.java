@@ -4,12 +4,17 @@ import dev.starling.data.Scale;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * Online mean and standard deviation (Welford, "Note on a method for calculating corrected sums of
  * squares and products", 1962). NaN is ignored.
  */
 public final class Moments {
+  /** So many columns keep a core busy in {@link #add(List, SampleBlock.Values[], int[])}. */
+  public static final int INTERLEAVED = 4;
+
   /** A deviation below this fraction of the mean's magnitude is rounding noise. */
   private static final double ROUNDING = 1e-13;
 
@@ -62,9 +67,29 @@ public final class Moments {
     for (char code : values.codes()) {
       local.add(values.entries()[code]);
     }
-    count = local.count;
-    mean = local.mean;
-    squares = local.squares;
+    set(local);
+  }
+
+  /**
+   * Adds some rows of several columns. Each value waits for the division of the one before, so the
+   * columns take turns. That keeps the rounding, on which stored fingerprints depend.
+   */
+  public static void add(List<Moments> moments, SampleBlock.Values[] columns, int[] rows) {
+    Moments[] local = new Moments[columns.length];
+    Arrays.setAll(local, i -> new Moments().set(moments.get(i)));
+    for (int row : rows) {
+      for (int i = 0; i < local.length; i++) {
+        local[i].add(columns[i].get(row));
+      }
+    }
+    Arrays.setAll(local, i -> moments.get(i).set(local[i]));
+  }
+
+  private Moments set(Moments other) {
+    count = other.count;
+    mean = other.mean;
+    squares = other.squares;
+    return this;
   }
 
   public long count() {

@@ -222,11 +222,22 @@ public final class SampleReader {
     int[] numeric = plain.numericColumns();
     List<Moments> columns = Stream.generate(Moments::new).limit(numeric.length).toList();
     Moments ofTargets = new Moments();
-    forEachFitted(
-        row -> true,
+    int side = Math.min(Moments.INTERLEAVED, 1 + numeric.length / Parallel.THREADS);
+    int[] next = {0};
+    file.forEachBlock(
+        any -> true,
         block -> {
-          Parallel.forEach(numeric.length, i -> columns.get(i).add(block.column(numeric[i])));
-          Arrays.stream(block.targets()).forEach(ofTargets::add);
+          int[] rows = ColumnBlock.indices(block.rows(), any -> isFitted(partOf[next[0]++]));
+          Parallel.forEach(
+              (numeric.length + side - 1) / side,
+              group -> {
+                int from = group * side;
+                int to = Math.min(numeric.length, from + side);
+                SampleBlock.Values[] values = new SampleBlock.Values[to - from];
+                Arrays.setAll(values, i -> block.column(numeric[from + i]));
+                Moments.add(columns.subList(from, to), values, rows);
+              });
+          Arrays.stream(rows).forEach(row -> ofTargets.add(block.targets()[row]));
         });
     return plain.rescaled(
         i -> columns.get(Arrays.binarySearch(numeric, i)).scale(), ofTargets.scale());

@@ -49,6 +49,14 @@ public final class ColumnBuilder {
     codes[rows++] = (char) entry;
   }
 
+  /** Appends the first {@code count} entries as rows, for which the builder must have room. */
+  public void add(int[] entriesOfRows, int count) {
+    for (int i = 0; i < count; i++) {
+      codes[rows + i] = (char) entriesOfRows[i];
+    }
+    rows += count;
+  }
+
   /** Returns the entry of a value in a column of floats, doubles or integers; NaN is empty. */
   public int entryOfNumber(double value) {
     if (!Double.isFinite(value) || (type == ValueType.INTEGER && value >= 0x1p63)) {

@@ -84,11 +84,11 @@ public final class ColumnSurvey {
 
   /** Returns whether a row of the block may change how the rows after it are counted. */
   private boolean dependsOnOrder(Column column) {
-    if (counting || !times.isGivenUp()) {
+    boolean hasMany = hasManyValues();
+    if (counting || !times.isGivenUp() || (!hasMany && column.entries() > maxFew + 1)) {
       return true;
     }
     int room = maxFew - texts.size();
-    boolean hasMany = hasManyValues();
     for (int entry = 1; entry < column.entries(); entry++) {
       if (hasMany
           ? firstText.isEmpty() && kindOf(column, entry) == Kind.TEXT
