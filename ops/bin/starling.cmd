@@ -59,7 +59,7 @@ set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,java.awt.*::*,1"
 set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,java.text.*::*,1"
 set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,org.apache.batik.*::*,1"
 rem A start compiles thousands of methods with C1. Inlining and profiling them takes longer than they run.
-set "_flags=%_flags% -XX:C1MaxInlineSize=8 -XX:Tier0ProfilingStartPercentage=5000"
+set "_flags=%_flags% -XX:C1MaxInlineSize=8 -XX:Tier0ProfilingStartPercentage=5000 -XX:TypeProfileLevel=0"
 rem The lanes of train share the cores with C2. With less inlining, C2 does not compile the same code into many callers.
 if "%~1"=="train" set "_flags=%_flags% -XX:InlineSmallCode=500 -XX:FreqInlineSize=80"
 rem Otherwise the loading of classes causes full collections, which stop the lanes.

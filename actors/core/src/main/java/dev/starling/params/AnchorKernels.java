@@ -1,7 +1,9 @@
 package dev.starling.params;
 
+import static org.bytedeco.openblas.global.openblas_nolapack.cblas_saxpy;
+import static org.bytedeco.openblas.global.openblas_nolapack.cblas_sdot;
+
 import org.agrona.UnsafeApi;
-import org.bytedeco.openblas.global.openblas;
 
 /**
  * The fused passes of anchored gossip over the pushed model y, the anchor z and the pending steps
@@ -68,8 +70,8 @@ public final class AnchorKernels {
       FloatCursor pushed = y.cursorAt(offset + from, count);
       FloatCursor anchor = z.cursorAt(offset + from, count);
       blend(count, a * s, pushed, anchor);
-      openblas.cblas_saxpy(count, 2 * a, slice, 1, anchor, 1);
-      openblas.cblas_saxpy(count, 1, slice, 1, pushed, 1);
+      cblas_saxpy(count, 2 * a, slice, 1, anchor, 1);
+      cblas_saxpy(count, 1, slice, 1, pushed, 1);
       if (q > 0) {
         release(count, q, p.cursorAt(offset + from, count), pushed);
       }
@@ -100,7 +102,7 @@ public final class AnchorKernels {
       FloatCursor point = x.cursorAt(from, count);
       copy(count, z.cursorAt(from, count), point);
       blend(count, nu, y.cursorAt(from, count), point);
-      openblas.cblas_saxpy(count, 1, point, 1, p.cursorAt(from, count), 1);
+      cblas_saxpy(count, 1, point, 1, p.cursorAt(from, count), 1);
     }
   }
 
@@ -112,8 +114,8 @@ public final class AnchorKernels {
       int count = Math.min(BLOCK, length - from);
       FloatCursor drift = x.cursorAt(from, count);
       copy(count, p.cursorAt(from, count), drift);
-      openblas.cblas_saxpy(count, nu - 1, y.cursorAt(from, count), 1, drift, 1);
-      openblas.cblas_saxpy(count, 1 - nu, z.cursorAt(from, count), 1, drift, 1);
+      cblas_saxpy(count, nu - 1, y.cursorAt(from, count), 1, drift, 1);
+      cblas_saxpy(count, 1 - nu, z.cursorAt(from, count), 1, drift, 1);
     }
   }
 
@@ -127,9 +129,9 @@ public final class AnchorKernels {
     for (int from = 0; from < length; from += BLOCK) {
       int count = Math.min(BLOCK, length - from);
       FloatCursor point = x.cursorAt(from, count);
-      openblas.cblas_saxpy(count, -1, point, 1, p.cursorAt(from, count), 1);
-      openblas.cblas_saxpy(count, nu - 1, z.cursorAt(from, count), 1, point, 1);
-      openblas.cblas_saxpy(count, -nu, y.cursorAt(from, count), 1, point, 1);
+      cblas_saxpy(count, -1, point, 1, p.cursorAt(from, count), 1);
+      cblas_saxpy(count, nu - 1, z.cursorAt(from, count), 1, point, 1);
+      cblas_saxpy(count, -nu, y.cursorAt(from, count), 1, point, 1);
     }
   }
 
@@ -152,7 +154,7 @@ public final class AnchorKernels {
       FloatCursor pending = p.cursorAt(from, count);
       FloatCursor pushed = y.cursorAt(from, count);
       if (x != null) {
-        openblas.cblas_saxpy(count, -1, x.cursorAt(from, count), 1, pending, 1);
+        cblas_saxpy(count, -1, x.cursorAt(from, count), 1, pending, 1);
       }
       release(count, q, pending, pushed);
       if (b > 0) {
@@ -181,14 +183,14 @@ public final class AnchorKernels {
       FloatCursor average = z.cursorAt(from, count);
       FloatCursor point = x.cursorAt(from, count);
       FloatCursor start = x0.cursorAt(from, count);
-      openblas.cblas_saxpy(count, -1, start, 1, point, 1);
-      openblas.cblas_saxpy(count, gain, point, 1, pushed, 1);
+      cblas_saxpy(count, -1, start, 1, point, 1);
+      cblas_saxpy(count, gain, point, 1, pushed, 1);
       // Working on y − z leaves a parameter that is never trained exactly as it is.
       copy(count, pushed, start);
-      openblas.cblas_saxpy(count, -1, average, 1, start, 1);
-      openblas.cblas_saxpy(count, a, start, 1, average, 1);
+      cblas_saxpy(count, -1, average, 1, start, 1);
+      cblas_saxpy(count, a, start, 1, average, 1);
       copy(count, average, point);
-      openblas.cblas_saxpy(count, nu * (1 - a), start, 1, point, 1);
+      cblas_saxpy(count, nu * (1 - a), start, 1, point, 1);
       copy(count, point, start);
     }
   }
@@ -199,7 +201,7 @@ public final class AnchorKernels {
    */
   public static double norm(ParameterVector x) {
     FloatCursor values = x.cursorAt(0, x.length());
-    return Math.sqrt(openblas.cblas_sdot(x.length(), values, 1, values, 1));
+    return Math.sqrt(cblas_sdot(x.length(), values, 1, values, 1));
   }
 
   /** Faster than {@code scopy}, which on x86-64 uses only SSE. */
@@ -210,11 +212,11 @@ public final class AnchorKernels {
   /** target ← (1−weight)·target + weight·source. */
   private static void blend(int count, float weight, FloatCursor source, FloatCursor target) {
     Kernels.scale(count, 1 - weight, target);
-    openblas.cblas_saxpy(count, weight, source, 1, target, 1);
+    cblas_saxpy(count, weight, source, 1, target, 1);
   }
 
   private static void release(int count, float q, FloatCursor pending, FloatCursor pushed) {
-    openblas.cblas_saxpy(count, -q, pending, 1, pushed, 1);
+    cblas_saxpy(count, -q, pending, 1, pushed, 1);
     Kernels.scale(count, 1 - q, pending);
   }
 }

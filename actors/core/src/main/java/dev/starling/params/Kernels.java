@@ -1,7 +1,18 @@
 package dev.starling.params;
 
+import static org.bytedeco.openblas.global.openblas_nolapack.CblasNoTrans;
+import static org.bytedeco.openblas.global.openblas_nolapack.CblasRowMajor;
+import static org.bytedeco.openblas.global.openblas_nolapack.CblasTrans;
+import static org.bytedeco.openblas.global.openblas_nolapack.blas_get_num_threads;
+import static org.bytedeco.openblas.global.openblas_nolapack.cblas_sasum;
+import static org.bytedeco.openblas.global.openblas_nolapack.cblas_saxpy;
+import static org.bytedeco.openblas.global.openblas_nolapack.cblas_sdot;
+import static org.bytedeco.openblas.global.openblas_nolapack.cblas_sgemm;
+import static org.bytedeco.openblas.global.openblas_nolapack.cblas_sgemv;
+import static org.bytedeco.openblas.global.openblas_nolapack.cblas_snrm2;
+import static org.bytedeco.openblas.global.openblas_nolapack.cblas_sscal;
+
 import org.agrona.UnsafeApi;
-import org.bytedeco.openblas.global.openblas;
 
 /**
  * Vector and matrix arithmetic on parameters: BLAS on off-heap memory, with no allocation per call.
@@ -24,7 +35,7 @@ public final class Kernels {
 
   /** Returns the thread count that the loaded BLAS library reports; expected to be 1. */
   public static int blasThreads() {
-    return openblas.blas_get_num_threads();
+    return blas_get_num_threads();
   }
 
   /**
@@ -43,7 +54,7 @@ public final class Kernels {
       int count = Math.min(MIX_BLOCK, received.length() - from);
       FloatCursor target = theta.cursorAt(offset + from, count);
       scale(count, 1 - weight, target);
-      openblas.cblas_saxpy(count, weight, received.cursorAt(from), 1, target, 1);
+      cblas_saxpy(count, weight, received.cursorAt(from), 1, target, 1);
     }
   }
 
@@ -51,7 +62,7 @@ public final class Kernels {
   public static void axpy(float a, ParameterView x, ParameterVector y, int offset) {
     OpenBlas.keepOneThread();
     int length = x.length();
-    openblas.cblas_saxpy(length, a, x.cursor(), 1, y.cursorAt(offset, length), 1);
+    cblas_saxpy(length, a, x.cursor(), 1, y.cursorAt(offset, length), 1);
   }
 
   /**
@@ -62,14 +73,14 @@ public final class Kernels {
   public static boolean isSane(ParameterView values, float bound) {
     int length = values.length();
     return ShortVectors.areFarBelow(values.address(), length, bound)
-        || openblas.cblas_sasum(length, values.cursor(), 1) <= bound;
+        || cblas_sasum(length, values.cursor(), 1) <= bound;
   }
 
   /** Applies {@link #isSane(ParameterView, float)} to a whole vector. */
   public static boolean isSane(ParameterVector values, float bound) {
     int length = values.length();
     return ShortVectors.areFarBelow(values.address(), length, bound)
-        || openblas.cblas_sasum(length, values.cursorAt(0, length), 1) <= bound;
+        || cblas_sasum(length, values.cursorAt(0, length), 1) <= bound;
   }
 
   /** Zeroes {@code length} values at {@code offset}. Scaling by 0 would not clear a NaN. */
@@ -82,13 +93,13 @@ public final class Kernels {
     requireSameLength(x, y);
     OpenBlas.keepOneThread();
     int length = x.length();
-    openblas.cblas_saxpy(length, a, x.cursorAt(0, length), 1, y.cursorAt(0, length), 1);
+    cblas_saxpy(length, a, x.cursorAt(0, length), 1, y.cursorAt(0, length), 1);
   }
 
   /** y[to…] ← y[to…] + x[from…], over {@code length} values of two distinct vectors. */
   public static void add(ParameterVector x, int from, ParameterVector y, int to, int length) {
     requireTwo(x, y);
-    openblas.cblas_saxpy(length, 1, x.cursorAt(from, length), 1, y.cursorAt(to, length), 1);
+    cblas_saxpy(length, 1, x.cursorAt(from, length), 1, y.cursorAt(to, length), 1);
   }
 
   /** x ← a·x. */
@@ -107,7 +118,7 @@ public final class Kernels {
    */
   static void scale(int count, float a, FloatCursor x) {
     if (a == 0 || count > FloatWindow.MAX_LENGTH) {
-      openblas.cblas_sscal(count, a, x, 1);
+      cblas_sscal(count, a, x, 1);
     } else if (a != 1) {
       FloatWindow.scale(a, x.address(), count);
     }
@@ -117,13 +128,13 @@ public final class Kernels {
   public static double dot(ParameterVector x, ParameterVector y) {
     requireSameLength(x, y);
     int length = x.length();
-    return openblas.cblas_sdot(length, x.cursorAt(0, length), 1, y.cursorAt(0, length), 1);
+    return cblas_sdot(length, x.cursorAt(0, length), 1, y.cursorAt(0, length), 1);
   }
 
   /** x·y[offset…], over {@code length} values of two distinct vectors. */
   public static float dot(ParameterVector x, ParameterVector y, int offset, int length) {
     requireTwo(x, y);
-    return openblas.cblas_sdot(length, x.cursorAt(0, length), 1, y.cursorAt(offset, length), 1);
+    return cblas_sdot(length, x.cursorAt(0, length), 1, y.cursorAt(offset, length), 1);
   }
 
   /** y[offset…] ← a·x, over {@code length} values of two distinct vectors. */
@@ -134,18 +145,18 @@ public final class Kernels {
       ShortVectors.multiple(a, x.addressOf(0, length), y.addressOf(offset, length), length);
     } else {
       UnsafeApi.setMemory(y.addressOf(offset, length), (long) length * Float.BYTES, (byte) 0);
-      openblas.cblas_saxpy(length, a, x.cursorAt(0, length), 1, y.cursorAt(offset, length), 1);
+      cblas_saxpy(length, a, x.cursorAt(0, length), 1, y.cursorAt(offset, length), 1);
     }
   }
 
   /** x·x. */
   public static double squaredNorm(ParameterView x) {
-    return openblas.cblas_sdot(x.length(), x.cursor(), 1, x.cursor(), 1);
+    return cblas_sdot(x.length(), x.cursor(), 1, x.cursor(), 1);
   }
 
   /** Euclidean norm. */
   public static double norm(ParameterVector x) {
-    return openblas.cblas_snrm2(x.length(), x.cursorAt(0, x.length()), 1);
+    return cblas_snrm2(x.length(), x.cursorAt(0, x.length()), 1);
   }
 
   /** C ← A·B. C must not overlap A or B. */
@@ -155,7 +166,7 @@ public final class Kernels {
       multiplyByColumn(a, b, c);
       return;
     }
-    gemm(openblas.CblasNoTrans, openblas.CblasNoTrans, a.columns(), a, b, c);
+    gemm(CblasNoTrans, CblasNoTrans, a.columns(), a, b, c);
   }
 
   /** C ← Aᵀ·B. C must not overlap A or B. */
@@ -165,38 +176,38 @@ public final class Kernels {
       multiplyColumnByTransposed(a, b, c);
       return;
     }
-    gemm(openblas.CblasTrans, openblas.CblasNoTrans, a.rows(), a, b, c);
+    gemm(CblasTrans, CblasNoTrans, a.rows(), a, b, c);
   }
 
   /** C ← A·Bᵀ. C must not overlap A or B. */
   public static void multiplyTransposedRight(MatrixView a, MatrixView b, MatrixView c) {
     requireShapes(a.columns() == b.columns() && c.is(a.rows(), b.rows()), "A·Bᵀ", a, b, c);
-    gemm(openblas.CblasNoTrans, openblas.CblasTrans, a.columns(), a, b, c);
+    gemm(CblasNoTrans, CblasTrans, a.columns(), a, b, c);
   }
 
   // A model with one output avoids GEMM, whose setup would take longer than the arithmetic.
 
   private static void multiplyByColumn(MatrixView a, MatrixView b, MatrixView c) {
     if (a.rows() == 1) {
-      c.set(0, openblas.cblas_sdot(a.columns(), a.cursor(), 1, b.cursor(), 1));
+      c.set(0, cblas_sdot(a.columns(), a.cursor(), 1, b.cursor(), 1));
     } else {
-      gemv(openblas.CblasNoTrans, a, b, c);
+      gemv(CblasNoTrans, a, b, c);
     }
   }
 
   private static void multiplyColumnByTransposed(MatrixView a, MatrixView b, MatrixView c) {
     if (a.rows() == 1) {
       c.clear();
-      openblas.cblas_saxpy(a.columns(), b.get(0), a.cursor(), 1, c.cursor(), 1);
+      cblas_saxpy(a.columns(), b.get(0), a.cursor(), 1, c.cursor(), 1);
     } else {
-      gemv(openblas.CblasTrans, a, b, c);
+      gemv(CblasTrans, a, b, c);
     }
   }
 
   private static void gemv(int transA, MatrixView a, MatrixView b, MatrixView c) {
     OpenBlas.keepOneThread();
-    openblas.cblas_sgemv(
-        openblas.CblasRowMajor,
+    cblas_sgemv(
+        CblasRowMajor,
         transA,
         a.rows(),
         a.columns(),
@@ -214,12 +225,12 @@ public final class Kernels {
       int transA, int transB, int inner, MatrixView a, MatrixView b, MatrixView c) {
     OpenBlas.keepOneThread();
     // A view has one cursor, which cannot point to two tiles.
-    if (transB == openblas.CblasNoTrans && a != b && TiledProducts.suits(b, c)) {
+    if (transB == CblasNoTrans && a != b && TiledProducts.suits(b, c)) {
       TiledProducts.multiply(transA, a, b, c);
       return;
     }
-    openblas.cblas_sgemm(
-        openblas.CblasRowMajor,
+    cblas_sgemm(
+        CblasRowMajor,
         transA,
         transB,
         c.rows(),

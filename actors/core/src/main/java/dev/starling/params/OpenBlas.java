@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.agrona.UnsafeApi;
 import org.bytedeco.javacpp.Loader;
-import org.bytedeco.openblas.global.openblas;
+import org.bytedeco.openblas.global.openblas_nolapack;
 
 /**
  * Loads OpenBLAS with chosen kernels and one thread. OpenBLAS reads its {@link KernelSet} from
@@ -67,13 +67,13 @@ public final class OpenBlas {
    * which an embedding program may cause at any time. Costs one read of a Java field.
    */
   static void keepOneThread() {
-    if (openblas.blas_get_num_threads() != 1) {
-      openblas.blas_set_num_threads(1);
+    if (openblas_nolapack.blas_get_num_threads() != 1) {
+      openblas_nolapack.blas_set_num_threads(1);
     }
   }
 
   private static void loadLibrary() {
-    Loader.load(openblas.class);
+    Loader.load(openblas_nolapack.class);
   }
 
   /**

@@ -1,7 +1,11 @@
 package dev.starling.params;
 
+import static org.bytedeco.openblas.global.openblas_nolapack.CblasNoTrans;
+import static org.bytedeco.openblas.global.openblas_nolapack.CblasRowMajor;
+import static org.bytedeco.openblas.global.openblas_nolapack.CblasTrans;
+import static org.bytedeco.openblas.global.openblas_nolapack.cblas_sgemm;
+
 import org.agrona.BitUtil;
-import org.bytedeco.openblas.global.openblas;
 
 /**
  * Computes a matrix product in tiles that are small enough for OpenBLAS's AVX-512 kernels for small
@@ -61,15 +65,15 @@ final class TiledProducts {
       int tileRows = MAX_TILE_TERMS / (KERNEL_COLUMNS * depth * KERNEL_ROWS) * KERNEL_ROWS;
       for (int row = 0; row < c.rows(); row += tileRows) {
         for (int column = 0; column < c.columns(); column += KERNEL_COLUMNS) {
-          openblas.cblas_sgemm(
-              openblas.CblasRowMajor,
+          cblas_sgemm(
+              CblasRowMajor,
               transA,
-              openblas.CblasNoTrans,
+              CblasNoTrans,
               Math.min(tileRows, c.rows() - row),
               Math.min(KERNEL_COLUMNS, c.columns() - column),
               depth,
               1,
-              transA == openblas.CblasTrans ? a.cursorAt(done, row) : a.cursorAt(row, done),
+              transA == CblasTrans ? a.cursorAt(done, row) : a.cursorAt(row, done),
               a.columns(),
               b.cursorAt(done, column),
               b.columns(),

@@ -21,6 +21,9 @@ public final class EmbeddedDriver extends NodeDriver {
   /** Generous, because an evaluation or a JVM pause can keep a live lane from polling for long. */
   static final long LIVENESS_NS = 60_000_000_000L;
 
+  /** Aeron's minimum holds 8,192 counters, and a log needs three. Its default is slow to fill. */
+  private static final int COUNTER_BYTES = 1 << 20;
+
   private final MediaDriver driver;
   private final LogPlan logs;
 
@@ -51,6 +54,7 @@ public final class EmbeddedDriver extends NodeDriver {
             .asyncExecutorIdleStrategy(DriverWait.ofHelper())
             .clientLivenessTimeoutNs(LIVENESS_NS)
             .publicationUnblockTimeoutNs(LIVENESS_NS + LIVENESS_NS / 2)
+            .counterValuesBufferLength(COUNTER_BYTES)
             .ipcMtuLength(TransportBudget.mtuBytes(IPC_MTU_BYTES, termBytes))
             .ipcTermBufferLength(termBytes)
             // Preallocate, so that a directory that fills up later cannot leave a log without

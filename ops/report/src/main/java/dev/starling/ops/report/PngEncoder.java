@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
@@ -39,13 +40,14 @@ final class PngEncoder {
 
   private static byte[] deflatedRows(BufferedImage image) {
     int[] pixels = new int[image.getWidth()];
+    int[] above = new int[pixels.length];
     byte[] row = new byte[1 + 3 * pixels.length];
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     Deflater deflater = new Deflater(LEVEL);
     try (DeflaterOutputStream rows = new DeflaterOutputStream(bytes, deflater)) {
       for (int y = 0; y < image.getHeight(); y++) {
         image.getRaster().getDataElements(0, y, pixels.length, 1, pixels);
-        unpack(pixels, row);
+        unpack(pixels, above, row);
         rows.write(row);
       }
     } catch (IOException impossible) {
@@ -56,13 +58,18 @@ final class PngEncoder {
     return bytes.toByteArray();
   }
 
-  /** Leaves the row's first byte, its filter type, at 0. */
-  private static void unpack(int[] pixels, byte[] row) {
-    int at = 1;
-    for (int pixel : pixels) {
-      row[at++] = (byte) (pixel >> 16);
-      row[at++] = (byte) (pixel >> 8);
-      row[at++] = (byte) pixel;
+  /**
+   * Changes {@code row} and {@code above} where the pixels differ from those above, as few do.
+   * Leaves the row's first byte, its filter type, at 0.
+   */
+  private static void unpack(int[] pixels, int[] above, byte[] row) {
+    int end = pixels.length;
+    for (int x = 0, equal; (equal = Arrays.mismatch(pixels, x, end, above, x, end)) >= 0; x++) {
+      x += equal;
+      above[x] = pixels[x];
+      row[3 * x + 1] = (byte) (pixels[x] >> 16);
+      row[3 * x + 2] = (byte) (pixels[x] >> 8);
+      row[3 * x + 3] = (byte) pixels[x];
     }
   }
 
