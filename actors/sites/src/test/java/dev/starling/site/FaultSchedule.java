@@ -14,12 +14,6 @@ import java.util.function.Predicate;
 final class FaultSchedule {
   private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "f");
 
-  /**
-   * A tenth of them choose the best model. With 200, the 40 validation rows of two sites can favour
-   * one that has hardly been trained.
-   */
-  private static final int NOISY_ROWS = 400;
-
   /** Moments of the final vote, by the message that a site sends at each. */
   private static final List<Predicate<RunMessage>> MOMENTS =
       List.of(
@@ -68,9 +62,7 @@ final class FaultSchedule {
       String policy = policy(minSites, names);
       // With one table for all, a site would validate on rows that the others train on.
       VirtualSite site =
-          isTabular
-              ? federation.addWithNoisyRows(name, policy, NOISY_ROWS)
-              : federation.add(name, policy);
+          isTabular ? federation.addWithNoisyRows(name, policy, 200) : federation.add(name, policy);
       if (names.indexOf(name) != late) {
         site.start();
       }

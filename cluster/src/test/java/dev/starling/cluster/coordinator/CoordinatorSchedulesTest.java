@@ -84,11 +84,6 @@ class CoordinatorSchedulesTest {
           .isEqualTo(new RunEvent.Failed("every node that had a learner has gone"));
       assertThat(cluster.lostWithNode).hasSize(learners);
     }
-    // Only reachable nodes store the outcome, and it cannot outlive the last of them.
-    if (!cluster.members.get(0).isStaying()
-        && cluster.staying().stream().noneMatch(node -> node.isReachable)) {
-      return;
-    }
     cluster.restartCoordinator();
     cluster.assertEndsOnce();
     if (cluster.awaitEnd() instanceof RunEvent.Finished finished) {
