@@ -191,7 +191,8 @@ public final class RunCheck {
       throw new RefusedException(
           PolicyRule.PRIVACY_SCHEMA,
           "differential privacy requires a declared schema: write one with 'starling schema', and"
-              + " pass it with --schema");
+              + " pass it with --schema"
+              + (isPrivateRun ? "" : "; this site has a budget, so add --dp-epsilon too"));
     }
     if (!policy.releasesStatistics()) {
       throw new RefusedException(

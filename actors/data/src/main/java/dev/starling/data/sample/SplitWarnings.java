@@ -37,7 +37,7 @@ public final class SplitWarnings {
   /** Matches the name of a column of persons. */
   public static final Pattern PERSON =
       Pattern.compile(
-          "(?i)(person|patient|subject(?!.?name)|user|customer|participant)[ _.-]?(id|no|nr|nbr|number|name)?|mrn|ssn");
+          "(?i)(person|patient|subject(?!.?name)|user|customer|participant)[ _.-]?(id|no|nr|nbr|number|name)?|pat[ _.-]?(id|no|nr)|mrn|ssn");
 
   /** Matches the name of an identifier. */
   public static final Pattern IDENTIFIER =

@@ -158,10 +158,10 @@ public final class MappedTable implements AutoCloseable {
   }
 
   /**
-   * Returns the column whose name and values show that it identifies persons, or else things; "" if
-   * there is none.
+   * Returns the column whose name and values show that it identifies persons, or else things, or
+   * else one of few values that is named like a person; "" if there is none.
    *
-   * @param isCategory selects the columns of things that are ordinary categories
+   * @param isCategory selects the columns of things or of few values that are ordinary categories
    */
   public String personColumn(Predicate<String> isCategory) {
     // A subject can also be that of a school or a letter.
@@ -176,6 +176,8 @@ public final class MappedTable implements AutoCloseable {
                   && (isPerson.test(name) || RelatedRows.repeat(groups));
             })
         .findFirst()
+        // A small site has few persons, whose rows must not count as many.
+        .or(() -> names().stream().filter(isPerson.and(isCategory.negate())).findFirst())
         .orElse("");
   }
 

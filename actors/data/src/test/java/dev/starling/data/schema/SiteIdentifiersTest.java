@@ -3,7 +3,9 @@ package dev.starling.data.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.data.ColumnMapping;
 import dev.starling.data.table.RelatedRows;
+import dev.starling.data.table.encoding.MappedCells;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +59,9 @@ class SiteIdentifiersTest {
     "device_id, 1, 100, true, false",
     "patient, p, 8, true, false",
     "patient, p, 20, true, true",
+    "PatNr, 1, 20, true, true",
+    "name, n, 7, true, false",
+    "Last Name, n, 7, true, false",
     "patient_name, p, 20, true, true",
     "MRN, 1, 100, true, true",
     "subject, s, 20, true, false",
@@ -101,6 +106,24 @@ class SiteIdentifiersTest {
     assertThat(released.toJson().contains("pilot")).isEqualTo(persons == ROWS);
     assertThat(Arrays.stream(site.read(schema, columns).groups().persons()).distinct())
         .hasSize(persons);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"patient_id, 3", "patient_id, 7", "MRN, 9"})
+  void shouldCountTheFewPersonsOfASmallSite(String name, int persons) throws IOException {
+    SiteTables site = site(name + ",contact", row -> row % persons + ",Doe" + row % persons);
+
+    assertThat(site.persons(UNLISTED)).isEqualTo(persons);
+    assertThat(statistics(site, UNLISTED).toJson()).doesNotContain("Doe");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, M", "1.0, M", "2.00, F", "1.5, 1.5", "01, 01"})
+  void shouldMapACodeHoweverItsNumberIsStored(String cell, String mapped) {
+    ColumnMapping sex =
+        new ColumnMapping("sex", List.of(), false, Map.of("1", "M", "2", "F"), 1, 1, 0);
+
+    assertThat(MappedCells.of(sex, cell)).isEqualTo(mapped);
   }
 
   @Test

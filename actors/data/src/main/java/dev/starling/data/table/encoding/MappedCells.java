@@ -8,9 +8,11 @@ import dev.starling.data.table.format.TableFormatBuilder;
 import dev.starling.data.table.format.TableInput;
 import dev.starling.data.table.format.TableOptions;
 import dev.starling.data.text.NumberText;
+import dev.starling.data.text.Spelling;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -63,6 +65,13 @@ public final class MappedCells {
     }
     String text = mapping.lowercase() ? cell.toLowerCase(Locale.ROOT) : cell;
     String replacement = mapping.values().getOrDefault(cell, mapping.values().get(text));
+    if (replacement == null && !Double.isNaN(number)) {
+      // pandas writes the code 1 as 1.0 once its column has a missing value.
+      replacement =
+          Optional.ofNullable(Spelling.of(cell, number, false))
+              .map(mapping.values()::get)
+              .orElse(null);
+    }
     double value = replacement == null ? number : WITH_POINT.of(replacement);
     if (!Double.isNaN(value)
         && (mapping.multiply() != 1 || mapping.divide() != 1 || mapping.add() != 0)) {
