@@ -43,7 +43,16 @@ public final class SplitWarnings {
   public static final Pattern IDENTIFIER =
       Pattern.compile("(?i:(.*[ _.-])?(id|uuid|guid)|id[ _.-].*|" + PERSON + ")|.*[a-z](Id|ID)");
 
+  private static final Pattern NAME_OR_ID =
+      Pattern.compile(
+          "(?i)((first|given|last|family|sur|full)[ _.-]?)?name|e-?mail|pseudonym|id|[ug]uid");
+
   private SplitWarnings() {}
+
+  /** Returns whether a column of this name may identify persons, however few values it has. */
+  public static boolean mayNamePersons(String column) {
+    return PERSON.matcher(column).matches() || NAME_OR_ID.matcher(column).matches();
+  }
 
   /** Returns a line for each set that lacks a class. */
   public static List<String> ofClasses(DataSplit data) {

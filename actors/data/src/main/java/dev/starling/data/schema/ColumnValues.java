@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.DoublePredicate;
-import java.util.regex.Pattern;
 
 /**
  * The summary and the values of one column of a site's table. They stay at the site. Used by one
@@ -34,10 +33,6 @@ final class ColumnValues {
 
   /** More values can identify persons. The limit is DataSHIELD's {@code nfilter.levels.max}. */
   static final int MAX_UNLISTED_VALUES = 40;
-
-  /** A small site has too few names to exceed that limit. */
-  private static final Pattern PERSONAL_NAME =
-      Pattern.compile("(?i)((first|given|last|family|sur|full)[ _.-]?)?name|e-?mail");
 
   private final FeatureColumn column;
   private ColumnSummary summary;
@@ -120,8 +115,7 @@ final class ColumnValues {
   /** Returns whether the name or the values of the column suggest that it identifies persons. */
   boolean mayIdentify() {
     String name = column.name();
-    return SplitWarnings.PERSON.matcher(name).matches()
-        || PERSONAL_NAME.matcher(name).matches()
+    return SplitWarnings.mayNamePersons(name)
         || summary.categories().size() > MAX_UNLISTED_VALUES
         || (SplitWarnings.IDENTIFIER.matcher(name).matches()
             && Arrays.stream(numbers).distinct().count() > MAX_UNLISTED_VALUES);

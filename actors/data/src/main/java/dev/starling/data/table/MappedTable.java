@@ -35,13 +35,16 @@ import dev.starling.data.text.TextFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -158,15 +161,14 @@ public final class MappedTable implements AutoCloseable {
   }
 
   /**
-   * Returns the column whose name and values show that it identifies persons, or else things, or
-   * else one of few values that is named like a person; "" if there is none.
+   * Returns the column whose name and values show that it identifies persons, or else things; "" if
+   * there is none.
    *
-   * @param isCategory selects the columns of things or of few values that are ordinary categories
+   * @param isCategory selects the columns of things that are ordinary categories
    */
   public String personColumn(Predicate<String> isCategory) {
-    // A subject can also be that of a school or a letter.
     Predicate<String> isPerson =
-        SplitWarnings.PERSON.asMatchPredicate().and(name -> !name.equalsIgnoreCase("subject"));
+        SplitWarnings.PERSON.asMatchPredicate().and(name -> !isAmbiguous(name));
     return Stream.of(isPerson, SplitWarnings.IDENTIFIER.asMatchPredicate().and(isCategory.negate()))
         .flatMap(isNamed -> names().stream().filter(isNamed))
         .filter(
@@ -176,14 +178,13 @@ public final class MappedTable implements AutoCloseable {
                   && (isPerson.test(name) || RelatedRows.repeat(groups));
             })
         .findFirst()
-        // A small site has few persons, whose rows must not count as many.
-        .or(() -> names().stream().filter(isPerson.and(isCategory.negate())).findFirst())
         .orElse("");
   }
 
   /**
    * Returns the column whose values {@code min-count} counts: that of the persons, or else a
-   * candidate with many repeating texts, which may be their names; "" if there is none.
+   * candidate with many repeating texts, which may be their names, or else that of a few persons;
+   * "" if there is none.
    */
   public String countedColumn(Predicate<String> isCategory, Predicate<String> isCandidate) {
     String persons = personColumn(isCategory);
@@ -193,7 +194,26 @@ public final class MappedTable implements AutoCloseable {
             .filter(isCandidate.and(isCategory.negate()))
             .filter(this::mayBeNames)
             .findFirst()
+            .or(() -> fewPersons(isCategory))
             .orElse("");
+  }
+
+  /** At a small site, only a column's name shows that its repeating values are persons. */
+  private Optional<String> fewPersons(Predicate<String> isCategory) {
+    ToIntFunction<String> values =
+        name -> survey.column(format.names().indexOf(name)).texts().size();
+    return names().stream()
+        .filter(name -> SplitWarnings.mayNamePersons(name) && !isAmbiguous(name))
+        .filter(isCategory.negate())
+        .filter(name -> RelatedRows.repeat(RowCopies.numbered(codes(name, new BitSet()))))
+        // Two values are a flag, as in "patient: yes".
+        .filter(name -> values.applyAsInt(name) > 2)
+        .max(Comparator.comparingInt(values));
+  }
+
+  /** A subject can also be that of a school or a letter. */
+  private static boolean isAmbiguous(String name) {
+    return name.equalsIgnoreCase("subject");
   }
 
   private boolean mayBeNames(String name) {

@@ -109,7 +109,7 @@ class SiteIdentifiersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"patient_id, 3", "patient_id, 7", "MRN, 9"})
+  @CsvSource({"patient_id, 3", "patient_id, 7", "MRN, 9", "id, 7", "pseudonym, 7", "name, 7"})
   void shouldCountTheFewPersonsOfASmallSite(String name, int persons) throws IOException {
     SiteTables site = site(name + ",contact", row -> row % persons + ",Doe" + row % persons);
 
@@ -124,6 +124,14 @@ class SiteIdentifiersTest {
         new ColumnMapping("sex", List.of(), false, Map.of("1", "M", "2", "F"), 1, 1, 0);
 
     assertThat(MappedCells.of(sex, cell)).isEqualTo(mapped);
+  }
+
+  @Test
+  void shouldTakeNeitherAFlagNorAFewClerksForThePersons() throws IOException {
+    assertThat(site("customer", row -> row % 2 == 0 ? "yes" : "no").persons(UNLISTED))
+        .isEqualTo(ROWS);
+    assertThat(site("user,patient_id", row -> row % 3 + "," + row % 7).persons(UNLISTED))
+        .isEqualTo(7);
   }
 
   @Test

@@ -85,7 +85,12 @@ final class CategorySpellings {
 
   /** Returns the usual spellings of the cells that a mapping names, and of some others. */
   static List<String> namedBy(ColumnMapping mapping, List<String> others) {
-    return Stream.of(mapping.values().keySet(), mapping.missing(), others)
+    List<String> asFloats =
+        mapping.values().keySet().stream()
+            .filter(key -> key.matches("-?\\d+"))
+            .map(key -> key + ".0")
+            .toList();
+    return Stream.of(mapping.values().keySet(), asFloats, mapping.missing(), others)
         .flatMap(Collection::stream)
         .flatMap(cell -> (mapping.lowercase() ? inUsualCases(cell) : List.of(cell)).stream())
         .flatMap(CategorySpellings::padded)
