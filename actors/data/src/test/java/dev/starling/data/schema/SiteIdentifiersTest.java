@@ -98,7 +98,7 @@ class SiteIdentifiersTest {
   void shouldCountAnUnlistedColumnOfRepeatingTextsAsPersons(
       String cell, boolean isListed, int persons) throws IOException {
     SiteTables site =
-        site("pseudonym,job", row -> cell.formatted(row / 6) + (row < 24 ? ",pilot" : ",clerk"));
+        site("reference,job", row -> cell.formatted(row / 6) + (row < 24 ? ",pilot" : ",clerk"));
     SiteColumns columns = isListed ? LISTED : UNLISTED;
     SiteStatistics released = statistics(site, columns);
     AgreedSchema schema = SchemaMerge.merge(Map.of("a", released, "b", released), "").schema();
