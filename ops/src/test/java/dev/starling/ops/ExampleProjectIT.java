@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("concurrent")
 class ExampleProjectIT {
   private static final long TIMEOUT_SECONDS = 300;
-  private static final String VERSION = "0.8.0-SNAPSHOT";
+  private static final String VERSION = "0.8.0";
 
   @TempDir private Path folder;
 
