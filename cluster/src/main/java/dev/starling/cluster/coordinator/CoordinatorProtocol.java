@@ -150,7 +150,7 @@ final class CoordinatorProtocol {
     }
     concludeIfOver();
     while (query == null && (last == null || last.isAnnounced())) {
-      if (lifecycle == null && queue.first().isPresent() && (last == null || last.isSettled(all))) {
+      if (lifecycle == null && queue.first().isPresent() && (last == null || last.isSettled())) {
         start(queue.first().get());
       } else if (deferred.isEmpty()) {
         return;
@@ -239,9 +239,12 @@ final class CoordinatorProtocol {
   }
 
   private void conclude(RunOutcome outcome) {
+    last = new RunConclusion(coordinator, syncs, () -> all, outcome);
+    if (lifecycle != null) {
+      lifecycle.run().nodes().stream().filter(RunNode::isLeaving).forEach(last::noteLeaving);
+    }
     lifecycle = null;
     queue.remove(outcome.part());
-    last = new RunConclusion(coordinator, syncs, outcome);
     last.repeat(reachable);
     if (syncs.isLast()) {
       coordinator.timers().after(NodeProtocol.FETCHING, this::stopAll);

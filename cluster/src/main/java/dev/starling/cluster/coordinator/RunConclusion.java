@@ -8,11 +8,13 @@ import dev.starling.cluster.messages.RunOutcome;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Makes the end of a run final. The nodes store the outcome first, so that no successor continues a
- * run whose client has heard of its end. The client then gets the final event until it confirms.
- * Used by the coordinator's thread.
+ * run whose client has heard of its end. The client then gets the final event until it confirms. A
+ * leaving node exits soon after it has stored the outcome, so it gets the outcome only once a
+ * staying member has it. Used by the coordinator's thread.
  */
 final class RunConclusion {
   /** A client that stays silent for so many ticks has exited, and may attach again. */
@@ -20,15 +22,22 @@ final class RunConclusion {
 
   private final CoordinatorContext coordinator;
   private final SyncSender syncs;
+  private final Supplier<Set<ActorRef<ReporterMessage>>> members;
+  private final Set<ActorRef<ReporterMessage>> leaving = new HashSet<>();
   private final Set<ActorRef<ReporterMessage>> storing = new HashSet<>();
   private final Set<ActorRef<ReporterMessage>> informed = new HashSet<>();
   private RunOutcome outcome;
   private long firstRound;
   private int deliveries;
 
-  RunConclusion(CoordinatorContext coordinator, SyncSender syncs, RunOutcome outcome) {
+  RunConclusion(
+      CoordinatorContext coordinator,
+      SyncSender syncs,
+      Supplier<Set<ActorRef<ReporterMessage>>> members,
+      RunOutcome outcome) {
     this.coordinator = coordinator;
     this.syncs = syncs;
+    this.members = members;
     this.outcome = outcome;
     firstRound = syncs.nextRound();
   }
@@ -46,10 +55,20 @@ final class RunConclusion {
    * Returns whether the next run may start. A member that has models but missed the outcome would
    * not store them.
    */
-  boolean isSettled(Set<ActorRef<ReporterMessage>> members) {
+  boolean isSettled() {
     return isAnnounced()
         && (!(outcome.finalEvent() instanceof RunEvent.Finished end)
-            || informed.containsAll(end.result().on(members).nodes()));
+            || informed.containsAll(end.result().on(members.get()).nodes()));
+  }
+
+  void noteLeaving(RunNode node) {
+    leaving.add(node.reporter());
+  }
+
+  /** Returns whether members will stay, and none of them has stored the outcome yet. */
+  private boolean awaitsStayingMember() {
+    var staying = members.get().stream().filter(node -> !leaving.contains(node)).toList();
+    return !syncs.isLast() && !staying.isEmpty() && staying.stream().noneMatch(informed::contains);
   }
 
   /** Sends whatever is unconfirmed. */
@@ -57,11 +76,15 @@ final class RunConclusion {
     syncs.nextRound();
     reachable.stream()
         .filter(node -> !storing.contains(node))
+        .filter(node -> !leaving.contains(node) || !awaitsStayingMember())
         .forEach(node -> syncs.send(node, outcome));
     deliverIfStored(reachable);
   }
 
   void hear(NodeState state, Set<ActorRef<ReporterMessage>> reachable) {
+    if (state.isLeaving()) {
+      leaving.add(state.reporter());
+    }
     if (syncs.hasApplied(state, firstRound) && storing.add(state.reporter())) {
       informed.add(state.reporter());
       if (deliveries == 0) {
@@ -72,7 +95,8 @@ final class RunConclusion {
 
   /** Sends the final event unless the client has confirmed it, also during the next run. */
   void deliverIfStored(Set<ActorRef<ReporterMessage>> reachable) {
-    if (outcome.client().isEmpty() || (deliveries == 0 && !storing.containsAll(reachable))) {
+    if (outcome.client().isEmpty()
+        || (deliveries == 0 && (!storing.containsAll(reachable) || awaitsStayingMember()))) {
       return;
     }
     ActorRef<RunEvent> client = outcome.client().get(0);

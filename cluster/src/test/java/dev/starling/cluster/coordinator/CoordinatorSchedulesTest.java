@@ -34,6 +34,11 @@ class CoordinatorSchedulesTest {
     check(QUICK_SCHEDULES, 1000);
   }
 
+  @Test
+  void shouldEndOnceIfOnlyALeavingNodeIsReachableAtTheEnd() {
+    check(785);
+  }
+
   private static void check(int firstSeed, int endSeed) {
     for (int seed = firstSeed; seed < endSeed; seed++) {
       try {
