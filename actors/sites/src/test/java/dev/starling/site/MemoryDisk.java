@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.EpochClock;
+import org.apache.commons.math3.distribution.NormalDistribution;
 
 /** A site's disk in memory. It outlives the site's process, and can be full. */
 final class MemoryDisk implements SiteDisk {
@@ -103,6 +104,11 @@ final class MemoryDisk implements SiteDisk {
     } catch (IOException unwritable) {
       throw new UncheckedIOException(unwritable);
     }
+  }
+
+  /** Returns the probability of being ill in the noisy tables that are not reversed. */
+  static double riskAt(double age) {
+    return new NormalDistribution(50, 8).cumulativeProbability(age);
   }
 
   static JsonNode parse(String json) {

@@ -1,13 +1,20 @@
 package dev.starling.site;
 
+import static java.util.Comparator.comparingDouble;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.data.DataSplit;
+import dev.starling.data.Scale;
 import dev.starling.federation.Participation;
+import dev.starling.federation.PooledCurve;
 import dev.starling.federation.SiteProgress;
+import dev.starling.measure.ValidationPoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -25,6 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Misbehaviour}. A failure prints its seed and its trace.
  */
 class SiteSchedulesTest {
+  /** The best possible log loss on the noisy tables is about 0.36, and a constant has 0.69. */
+  private static final double MAX_LOSS = 0.55;
+
   @TempDir private static Path tables;
 
   /** How often each kind of end occurred, which shows that the schedules reach them all. */
@@ -105,18 +115,50 @@ class SiteSchedulesTest {
     }
   }
 
-  /** The best possible log loss on the noisy tables is about 0.36, and a constant has 0.69. */
   private void runTabular(VirtualFederation federation) {
     FaultSchedule schedule = new FaultSchedule(federation, true);
     run(federation, schedule);
     for (Answer.Outcome outcome : federation.submitter.outcomes.values()) {
       if (outcome.mean().isReleased()
           && outcome.curve().stream().anyMatch(curve -> curve.anneal().isPresent())) {
-        assertThat(federation.site(outcome.report().site()).saved().report().together().loss())
-            .isLessThan(0.55);
-        count("plateau");
+        double loss = federation.site(outcome.report().site()).saved().report().together().loss();
+        if (loss < MAX_LOSS) {
+          count("plateau");
+          continue;
+        }
+        // Only rows on which even the true model misses the bound may choose a model that does.
+        assertThat(trueLossOnValidationRows(federation))
+            .as("the true model's validation loss, where the run's model has a loss of " + loss)
+            .isGreaterThan(MAX_LOSS);
+        PooledCurve curve = outcome.curve().get(0);
+        assertThat(
+                Collections.min(curve.points(), comparingDouble(ValidationPoint::loss)).updates())
+            .isEqualTo(curve.bestUpdates());
+        count("misleading validation rows");
       }
     }
+  }
+
+  /** Returns the loss of the tables' own model on the rows behind the pooled curve. */
+  private static double trueLossOnValidationRows(VirtualFederation federation) {
+    DoubleSummaryStatistics losses = new DoubleSummaryStatistics();
+    for (VirtualSite site : federation.sites().stream().filter(VirtualSite::hasEntered).toList()) {
+      AdmittedRun run =
+          AdmittedRun.of(
+              site.ports(),
+              "alice",
+              federation.submitter.request.withRunId("again"),
+              site.saved().splitSeed(),
+              site.saved().reading());
+      DataSplit data = run.training().assembly(new float[0]).data();
+      Scale age = data.schema().columns().get(0).scales().get(0);
+      int ill = data.schema().target().classes().indexOf("yes");
+      for (int row = 0; run.releasesLosses() && row < data.validation().size(); row++) {
+        double risk = MemoryDisk.riskAt(age.undo(data.validation().feature(row, 0)));
+        losses.accept(-Math.log(data.validation().target(row) == ill ? risk : 1 - risk));
+      }
+    }
+    return losses.getAverage();
   }
 
   private void run(VirtualFederation federation) {
