@@ -34,24 +34,44 @@ public final class SplitWarnings {
   /** A column leaks if it leaves at most this share of the errors of a constant prediction. */
   private static final double LEAK_ERROR_SHARE = 0.01;
 
+  private static final String ROLE =
+      "(?i)(person|patient|subject(?!.?name)|user|customer|participant)[ _.-]?";
+
+  /** Matches the name of a column that can only identify persons, and is no flag. */
+  public static final Pattern PERSON_ID =
+      Pattern.compile(ROLE + "(id|no|nr|nbr|number|name)|pat[ _.-]?(id|no|nr)|mrn|ssn");
+
   /** Matches the name of a column of persons. */
-  public static final Pattern PERSON =
-      Pattern.compile(
-          "(?i)(person|patient|subject(?!.?name)|user|customer|participant)[ _.-]?(id|no|nr|nbr|number|name)?|pat[ _.-]?(id|no|nr)|mrn|ssn");
+  public static final Pattern PERSON = Pattern.compile(PERSON_ID + "|" + ROLE);
 
   /** Matches the name of an identifier. */
   public static final Pattern IDENTIFIER =
       Pattern.compile("(?i:(.*[ _.-])?(id|uuid|guid)|id[ _.-].*|" + PERSON + ")|.*[a-z](Id|ID)");
 
-  private static final Pattern NAME_OR_ID =
-      Pattern.compile(
-          "(?i)((first|given|last|family|sur|full)[ _.-]?)?name|e-?mail|pseudonym|id|[ug]uid");
+  /**
+   * The names that may identify persons, the clearest last. An {@code id} may be that of a visit,
+   * and a user may be the clerk who entered the row.
+   */
+  private static final List<Pattern> RANKED =
+      List.of(
+          Pattern.compile("(?i)id|[ug]uid"),
+          Pattern.compile("(?i)((first|given|last|family|sur|full)[ _.-]?)?name|e-?mail|pseudonym"),
+          PERSON,
+          Pattern.compile("(?i)(?!user)(" + PERSON + ")"));
 
   private SplitWarnings() {}
 
   /** Returns whether a column of this name may identify persons, however few values it has. */
   public static boolean mayNamePersons(String column) {
-    return PERSON.matcher(column).matches() || NAME_OR_ID.matcher(column).matches();
+    return personRank(column) >= 0;
+  }
+
+  /** Returns how clearly a column's name means the persons of a table; −1 if not at all. */
+  public static int personRank(String column) {
+    return IntStream.range(0, RANKED.size())
+        .filter(rank -> RANKED.get(rank).matcher(column).matches())
+        .max()
+        .orElse(-1);
   }
 
   /** Returns a line for each set that lacks a class. */

@@ -23,6 +23,7 @@ public record SiteColumns(
   boolean isRead(String name) {
     return isFeature.test(name)
         || SplitWarnings.IDENTIFIER.matcher(name).matches()
+        || SplitWarnings.mayNamePersons(name)
         || name.equals(heldBy().name());
   }
 

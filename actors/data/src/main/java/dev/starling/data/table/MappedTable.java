@@ -39,7 +39,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.ObjIntConsumer;
@@ -182,33 +181,36 @@ public final class MappedTable implements AutoCloseable {
   }
 
   /**
-   * Returns the column whose values {@code min-count} counts: that of the persons, or else a
-   * candidate with many repeating texts, which may be their names, or else that of a few persons;
+   * Returns the column whose values {@code min-count} counts: the identifier whose name most
+   * clearly means persons, or else a candidate with many repeating texts, which may be their names;
    * "" if there is none.
    */
   public String countedColumn(Predicate<String> isCategory, Predicate<String> isCandidate) {
     String persons = personColumn(isCategory);
-    return !persons.isEmpty()
-        ? persons
-        : names().stream()
-            .filter(isCandidate.and(isCategory.negate()))
-            .filter(this::mayBeNames)
-            .findFirst()
-            .or(() -> fewPersons(isCategory))
-            .orElse("");
+    ToIntFunction<String> values =
+        name -> RowCopies.count(RowCopies.numbered(codes(name, new BitSet())));
+    return names().stream()
+        .filter(name -> name.equals(persons) || (!isCategory.test(name) && hasFewPersons(name)))
+        .max(Comparator.comparingInt(SplitWarnings::personRank).thenComparingInt(values))
+        .or(
+            () ->
+                names().stream()
+                    .filter(isCandidate.and(isCategory.negate()))
+                    .filter(this::mayBeNames)
+                    .findFirst())
+        .orElse("");
   }
 
   /** At a small site, only a column's name shows that its repeating values are persons. */
-  private Optional<String> fewPersons(Predicate<String> isCategory) {
-    ToIntFunction<String> values =
-        name -> survey.column(format.names().indexOf(name)).texts().size();
-    return names().stream()
-        .filter(name -> SplitWarnings.mayNamePersons(name) && !isAmbiguous(name))
-        .filter(isCategory.negate())
-        .filter(name -> RelatedRows.repeat(RowCopies.numbered(codes(name, new BitSet()))))
-        // Two values are a flag, as in "patient: yes".
-        .filter(name -> values.applyAsInt(name) > 2)
-        .max(Comparator.comparingInt(values));
+  private boolean hasFewPersons(String name) {
+    if (!SplitWarnings.mayNamePersons(name) || isAmbiguous(name)) {
+      return false;
+    }
+    int[] groups = RowCopies.numbered(codes(name, new BitSet()));
+    // Two values are a flag, as in "patient: yes" but not in "patient_id: 1".
+    return RelatedRows.repeat(groups)
+        && (SplitWarnings.PERSON_ID.matcher(name).matches()
+            || survey.column(format.names().indexOf(name)).texts().size() > 2);
   }
 
   /** A subject can also be that of a school or a letter. */

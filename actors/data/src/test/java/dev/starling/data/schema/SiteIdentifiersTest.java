@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.data.ColumnMapping;
+import dev.starling.data.parquet.ParquetFiles;
 import dev.starling.data.table.RelatedRows;
 import dev.starling.data.table.encoding.MappedCells;
 import java.io.IOException;
@@ -109,12 +110,51 @@ class SiteIdentifiersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"patient_id, 3", "patient_id, 7", "MRN, 9", "id, 7", "pseudonym, 7", "name, 7"})
+  @CsvSource({
+    "patient_id, 2",
+    "patient, 3",
+    "patient_id, 7",
+    "MRN, 9",
+    "id, 7",
+    "pseudonym, 7",
+    "name, 7"
+  })
   void shouldCountTheFewPersonsOfASmallSite(String name, int persons) throws IOException {
     SiteTables site = site(name + ",contact", row -> row % persons + ",Doe" + row % persons);
 
     assertThat(site.persons(UNLISTED)).isEqualTo(persons);
     assertThat(statistics(site, UNLISTED).toJson()).doesNotContain("Doe");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"diagnosis, 60", "id, 30", "visit_id, 70", "user_id, 12"})
+  void shouldCountFewPersonsBesideAColumnWithMoreValues(String other, int values)
+      throws IOException {
+    for (String name : List.of("patient_id", other.equals("user_id") ? "patient" : "name")) {
+      SiteTables site =
+          site(
+              other + "," + name + ",contact",
+              row -> "v" + row % values + "," + row % 7 + ",Doe" + row % 7);
+
+      assertThat(site.persons(UNLISTED)).isEqualTo(7);
+      assertThat(statistics(site, UNLISTED).toJson()).doesNotContain("Doe");
+    }
+  }
+
+  @Test
+  void shouldCountTheFewPersonsOfAParquetTableAlsoIfTheirColumnIsNoFeature() throws IOException {
+    ParquetFiles.write(
+        folder.resolve("train.parquet"),
+        "optional binary name (STRING); optional binary contact (STRING); optional int64 ill;",
+        "{}",
+        IntStream.range(0, ROWS)
+            .mapToObj(row -> "p" + row % 7 + ",Doe" + row % 7 + "," + row % 2)
+            .toList());
+    SiteTables site = SiteTables.in(folder, SiteMapping.NONE);
+    SiteColumns withoutName = SiteColumns.of("contact"::equals, 5);
+
+    assertThat(site.persons(withoutName)).isEqualTo(7);
+    assertThat(statistics(site, withoutName).toJson()).doesNotContain("Doe");
   }
 
   @ParameterizedTest
