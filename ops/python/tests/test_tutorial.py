@@ -29,8 +29,7 @@ def starling_run(arguments, directory, group):
 def test_the_lines_of_the_readme_give_two_processes_the_same_trained_model(tmp_path, group):
     readme = (SOURCE.parents[1] / "README.md").read_text(encoding="utf-8")
     [lines] = (block for block in re.findall(r"(?s)```python\n(.*?)```", readme) if "starling.join" in block)
-    seed = "torch.manual_seed(int(os.environ['STARLING_LOCAL_RANK']))\n"
-    (tmp_path / "train.py").write_text(MODEL + seed + lines.replace("...", LOOP) + SAVE)
+    (tmp_path / "train.py").write_text(MODEL + lines.replace("...", LOOP) + SAVE)
     starling_run("--nproc 2 train.py", tmp_path, group)
     first, second = (torch.load(tmp_path / f"{rank}.pt") for rank in range(2))
     assert torch.equal(first, second)
