@@ -121,10 +121,12 @@ final class ColumnDecoder {
   }
 
   private void addIds(int[] ranks, int rows, int[] ids, char[] entryOfId, ColumnBuilder column) {
+    DictionaryValue value = new DictionaryValue();
     for (int row = 0; row < rows; row++) {
       int id = ranks[row] < 0 ? -1 : ids[ranks[row]];
       if (id >= 0 && entryOfId[id] == Column.EMPTY) {
-        entryOfId[id] = (char) cells.entry().applyAsInt(new DictionaryValue(id), column);
+        value.id = id;
+        entryOfId[id] = (char) cells.entry().applyAsInt(value, column);
       }
       ranks[row] = id < 0 ? Column.EMPTY : entryOfId[id];
     }
@@ -151,11 +153,7 @@ final class ColumnDecoder {
 
   /** Lets a value of the dictionary be read like one of a page. */
   private final class DictionaryValue extends ValuesReader {
-    private final int id;
-
-    DictionaryValue(int id) {
-      this.id = id;
-    }
+    private int id;
 
     @Override
     public Binary readBytes() {

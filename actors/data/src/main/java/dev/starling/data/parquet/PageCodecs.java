@@ -37,8 +37,7 @@ final class PageCodecs implements CompressionCodecFactory {
           return page;
         }
         byte[] plain = new byte[bytes];
-        if (bytes > 0
-            && expand(codec, page.toInputStream().readNBytes((int) page.size()), plain) != bytes) {
+        if (bytes > 0 && expand(codec, PageValues.rest(page.toInputStream()), plain) != bytes) {
           throw new IOException("a page is shorter than its header states");
         }
         return BytesInput.from(plain);

@@ -79,7 +79,7 @@ record PageValues(ObjIntConsumer<int[]> levels, HybridRuns ids, ValuesReader val
     Arrays.fill(levels, 0, count, 0);
   }
 
-  private static byte[] rest(ByteBufferInputStream in) throws IOException {
+  static byte[] rest(ByteBufferInputStream in) throws IOException {
     byte[] bytes = new byte[in.available()];
     new DataInputStream(in).readFully(bytes);
     return bytes;

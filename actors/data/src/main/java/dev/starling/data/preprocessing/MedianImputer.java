@@ -30,23 +30,26 @@ public final class MedianImputer {
   public static DataSchema fit(DataSchema schema, List<float[]> sets) {
     RowLayout layout = RowLayout.compact(schema);
     List<FeatureColumn> columns = new ArrayList<>();
+    int width = layout.values();
+    int stride = 1 + sets.stream().mapToInt(set -> set.length / width).sum() / MEDIAN_ROWS;
+    double[] sample =
+        new double[sets.stream().mapToInt(set -> (set.length / width + stride - 1) / stride).sum()];
     int at = 0;
     for (FeatureColumn column : schema.columns()) {
       double median =
           column.isCategorical()
               ? 0
               : unscaleAndRound(
-                  column.scales().get(0), median(sets, layout.valueOf(at), layout.values()));
+                  column.scales().get(0), median(sets, layout.valueOf(at), width, stride, sample));
       columns.add(column.withImputedValue(median));
       at += column.features();
     }
     return new DataSchema(columns, schema.target(), schema.units(), schema.mapping());
   }
 
-  private static float median(List<float[]> sets, int position, int width) {
-    int rows = sets.stream().mapToInt(set -> set.length / width).sum();
-    int stride = 1 + rows / MEDIAN_ROWS;
-    double[] values = new double[rows / stride + sets.size()];
+  /** Overwrites {@code values}, which has one element for each sampled row. */
+  private static float median(
+      List<float[]> sets, int position, int width, int stride, double[] values) {
     int count = 0;
     for (float[] set : sets) {
       for (int row = 0; row < set.length / width; row += stride) {

@@ -266,7 +266,7 @@ public final class ScanSurvey {
       for (byte[] bytes : sample) {
         ColumnBlock block = ColumnBlock.fromBytes(bytes);
         byte[] sets = scan.setsOf(block);
-        training.store().add(block.select(row -> sets[row] == StratifiedHoldOut.TRAIN).toBytes());
+        training.store().add(block.select(row -> sets[row] == StratifiedHoldOut.TRAIN));
       }
       return infer(training);
     } catch (DataException error) {

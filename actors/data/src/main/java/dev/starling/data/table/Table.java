@@ -73,11 +73,10 @@ record Table(
       file.read(
           format,
           selection,
-          ColumnBlock::toBytes,
-          (block, bytes) -> {
+          block -> {
             totals.add(block);
             observer.accept(block);
-            store.add(bytes);
+            store.add(block);
             rows[0] += block.rows();
             LoadProgress.report(rows[0], expectedRows);
             long values = minValues.applyAsLong(rows[0]);

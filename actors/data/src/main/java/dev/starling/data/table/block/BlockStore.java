@@ -9,15 +9,16 @@ import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
 /**
- * Keeps decoded blocks for later passes: the first on the heap, and the rest in a temporary file.
+ * Keeps decoded blocks for later passes: the first as they are, and the rest in a temporary file.
  * There, a repeated value takes 2 bytes, and any other number 10. A text, or a CSV number of over
  * 15 characters, takes 16 bytes plus its length. Used by one thread.
  */
 public final class BlockStore implements AutoCloseable {
-  private final List<byte[]> onHeap = new ArrayList<>();
+  private final List<ColumnBlock> onHeap = new ArrayList<>();
   private final List<Integer> bytesInFile = new ArrayList<>();
   private long freeHeapBytes;
   private FileChannel file;
@@ -32,16 +33,21 @@ public final class BlockStore implements AutoCloseable {
     return isOpen;
   }
 
-  /** Adds the result of {@link ColumnBlock#toBytes}, unless the store is closed. */
-  public void add(byte[] block) {
-    freeHeapBytes -= block.length;
+  /** Adds a block, unless the store is closed. */
+  public void add(ColumnBlock block) {
+    List<Column> columns =
+        IntStream.range(0, block.width()).mapToObj(i -> block.column(i).withoutOriginal()).toList();
+    ColumnBlock decoded = block.withColumns(columns::get);
+    freeHeapBytes -=
+        Long.BYTES * block.rows() + columns.stream().mapToLong(Column::heapBytes).sum();
     if (isOpen && freeHeapBytes >= 0) {
-      onHeap.add(block);
+      onHeap.add(decoded);
     } else if (isOpen) {
       try {
+        byte[] bytes = decoded.toBytes();
         file = file == null ? Pipes.temporaryFile() : file;
-        Channels.newOutputStream(file).write(block);
-        bytesInFile.add(block.length);
+        Channels.newOutputStream(file).write(bytes);
+        bytesInFile.add(bytes.length);
       } catch (IOException fullOrReadOnly) {
         close();
       }
@@ -55,12 +61,13 @@ public final class BlockStore implements AutoCloseable {
         file == null ? null : new DataInputStream(Channels.newInputStream(file.position(0)));
     for (int i = 0; i < blocks; i++) {
       LoadProgress.report(i, blocks);
-      byte[] block =
-          i < onHeap.size() ? onHeap.get(i) : new byte[bytesInFile.get(i - onHeap.size())];
-      if (i >= onHeap.size()) {
-        in.readFully(block);
+      if (i < onHeap.size()) {
+        action.accept(onHeap.get(i));
+      } else {
+        byte[] bytes = new byte[bytesInFile.get(i - onHeap.size())];
+        in.readFully(bytes);
+        action.accept(ColumnBlock.fromBytes(bytes));
       }
-      action.accept(ColumnBlock.fromBytes(block));
     }
   }
 

@@ -201,6 +201,19 @@ public final class Column {
     return selected;
   }
 
+  Column withoutOriginal() {
+    return new Column(type, codes, values, texts);
+  }
+
+  /** Estimates the memory of this column, with the headers of its arrays and strings. */
+  long heapBytes() {
+    long bytes = 96 + Character.BYTES * codes.length + (Long.BYTES + 4) * values.length;
+    for (int entry = EMPTY + 1; entry < texts.length; entry++) {
+      bytes += isText(entry) ? 48 + 2L * texts[entry].length() : 0;
+    }
+    return bytes;
+  }
+
   /** Returns an upper bound on what {@link #write} writes, which is exact without texts. */
   int maxBytes() {
     int bytes = 5 + Character.BYTES * codes.length + Long.BYTES * values.length;

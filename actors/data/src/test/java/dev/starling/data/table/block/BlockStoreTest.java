@@ -31,8 +31,7 @@ class BlockStoreTest {
         ColumnBuilder column = new ColumnBuilder(ValueType.DECIMAL, numbers);
         cells.forEach(cell -> column.add(column.entryOf(cell)));
         store.add(
-            ColumnBlock.of(LongStream.range(0, cells.size()).toArray(), 1, any -> column.build())
-                .toBytes());
+            ColumnBlock.of(LongStream.range(0, cells.size()).toArray(), 1, any -> column.build()));
         for (int row = 0; row < cells.size(); row += 2) {
           String cell = NormalCell.of(cells.get(row));
           written.add(row + " " + cell + " " + numbers.of(cell));
