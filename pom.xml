@@ -47,63 +47,65 @@
     <!-- Bytecode verification slows every start. The tests of the archive and the wheel keep it. -->
     <unverified.jvm.flags>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</unverified.jvm.flags>
     <test.blas.kernels>Haswell</test.blas.kernels>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fixed, so that two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
 
     <scala.binary>2.13</scala.binary>
+    <scala.version>2.13.18</scala.version>
+    <!-- The last release under the Apache License; see NOTICE. -->
     <akka.version>2.8.5</akka.version>
     <!-- Frames are written into Aeron's logs and read from them in place. -->
     <aeron.version>1.51.0</aeron.version>
     <agrona.version>2.4.1</agrona.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <typesafe.config.version>1.4.2</typesafe.config.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <typesafe.config.version>1.4.10</typesafe.config.version>
     <!-- ND4J brings OpenBLAS, and arrays over a vector's memory for users' DL4J networks. -->
     <nd4j.version>1.0.0-M2.1</nd4j.version>
     <!-- Kryo is compact, and reads only registered classes, under fixed ids. -->
-    <kryo.version>5.6.2</kryo.version>
+    <kryo.version>5.7.1</kryo.version>
     <picocli.version>4.7.7</picocli.version>
-    <progressbar.version>0.10.1</progressbar.version>
-    <xchart.version>3.8.8</xchart.version>
+    <progressbar.version>0.10.2</progressbar.version>
+    <xchart.version>4.0.4</xchart.version>
     <!-- Batik writes SVG with rounded coordinates; XChart's own writer prints every digit. -->
-    <batik.version>1.19</batik.version>
-    <jmdns.version>3.6.5</jmdns.version>
+    <batik.version>1.20</batik.version>
+    <jmdns.version>3.6.6</jmdns.version>
     <!-- The JDK has no public API that writes certificates. -->
     <bouncycastle.version>1.87</bouncycastle.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <!-- parquet-java is the reference reader. parquet-floor supplies stubs of the Hadoop classes that it links to,
          and Aircompressor supplies the codecs, without native code. -->
-    <parquet.version>1.18.1</parquet.version>
+    <parquet.version>1.18.2</parquet.version>
     <parquet-floor.version>2.3</parquet-floor.version>
     <aircompressor.version>2.0.3</aircompressor.version>
-    <fastcsv.version>4.1.0</fastcsv.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <fastdoubleparser.version>2.0.1</fastdoubleparser.version>
-    <juniversalchardet.version>2.5.0</juniversalchardet.version>
-    <onnxruntime.version>1.20.0</onnxruntime.version>
-    <jackson.version>2.21.9</jackson.version>
+    <juniversalchardet.version>2.5.2</juniversalchardet.version>
+    <onnxruntime.version>1.32.0</onnxruntime.version>
+    <jackson.version>2.23.1</jackson.version>
     <!-- Stalled clients hold none of Jetty's threads, as they would in the JDK's server. -->
-    <jetty.version>12.0.25</jetty.version>
-    <prometheus.version>1.3.10</prometheus.version>
-    <logback.version>1.5.38</logback.version>
-    <commons-codec.version>1.19.0</commons-codec.version>
+    <jetty.version>12.1.16</jetty.version>
+    <prometheus.version>1.10.0</prometheus.version>
+    <logback.version>1.6.10</logback.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <xz.version>1.12</xz.version>
+    <xz.version>1.13</xz.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <!-- Edit distances, by which errors suggest the name that was meant. -->
     <commons-text.version>1.15.0</commons-text.version>
     <!-- The RDP accountant is built on Commons Math, because Google's privacy library has no accountant in Java.
          -->
-    <commons-math3.version>3.5</commons-math3.version>
+    <commons-math3.version>3.6.1</commons-math3.version>
     <commons-net.version>3.13.0</commons-net.version>
-    <junit.version>5.13.4</junit.version>
-    <assertj.version>3.27.6</assertj.version>
-    <archunit.version>1.4.1</archunit.version>
+    <junit.version>6.1.3</junit.version>
+    <assertj.version>3.27.7</assertj.version>
+    <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
-    <record-builder.version>47</record-builder.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <record-builder.version>52</record-builder.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
 
     <!-- The platform of the native libraries and the archive, in JavaCPP's terms; see the profiles. -->
     <platform.os>linux</platform.os>
@@ -113,8 +115,8 @@
     <nd4j.extension>-avx2</nd4j.extension>
     <archive.format>tar.gz</archive.format>
 
-    <!-- Aeron and Akka reach into the JDK; every JVM that runs Starling, tests included, gets these. -->
-    <starling.jvm.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/java.util.zip=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED -Dorg.bytedeco.javacpp.maxphysicalbytes=0</starling.jvm.flags>
+    <!-- Aeron, Akka and JavaCPP reach into the JDK; every JVM that runs Starling, tests included, gets these. -->
+    <starling.jvm.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/java.util.zip=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dorg.bytedeco.javacpp.maxphysicalbytes=0</starling.jvm.flags>
   </properties>
 
   <dependencyManagement>
@@ -220,6 +222,11 @@
         <groupId>com.typesafe.akka</groupId>
         <artifactId>akka-actor-testkit-typed_${scala.binary}</artifactId>
         <version>${akka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.scala-lang</groupId>
+        <artifactId>scala-library</artifactId>
+        <version>${scala.version}</version>
       </dependency>
       <dependency>
         <groupId>io.aeron</groupId>
@@ -374,21 +381,6 @@
         <groupId>org.knowm.xchart</groupId>
         <artifactId>xchart</artifactId>
         <version>${xchart.version}</version>
-        <!-- Only XChart's own encoders load these. -->
-        <exclusions>
-          <exclusion>
-            <groupId>de.erichseifert.vectorgraphics2d</groupId>
-            <artifactId>VectorGraphics2D</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>de.rototor.pdfbox</groupId>
-            <artifactId>graphics2d</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>com.madgag</groupId>
-            <artifactId>animated-gif-lib</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.apache.xmlgraphics</groupId>
@@ -459,7 +451,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
@@ -526,18 +518,19 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <!-- Of "try": a node or a client may only have to be there while others work. -->
-              <arg>-Xlint:all,-processing,-serial,-classfile,-options,-try</arg>
+              <!-- Of "try": a node or a client may only have to be there while others work. Of "this-escape": an
+                   algorithm declares its vectors in its constructor, by methods of its base class. -->
+              <arg>-Xlint:all,-processing,-serial,-classfile,-options,-try,-this-escape</arg>
               <!-- Otherwise each concatenation generates classes when it first runs, which slows every start. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
@@ -553,7 +546,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${starling.jvm.flags} ${unverified.jvm.flags} ${test.jvm.flags} -Xmx3g -Dorg.bytedeco.javacpp.maxbytes=4g</argLine>
             <forkCount>${test.processes}</forkCount>
@@ -588,12 +581,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
-          <version>3.7.1</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <skipIfEmpty>false</skipIfEmpty>
             <archive>
@@ -607,32 +600,32 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.1</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -641,7 +634,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>enforce</id>
@@ -651,10 +644,10 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requirePluginVersions />
                 <requireProperty>
@@ -678,7 +671,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>2.46.1</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>
@@ -694,9 +687,8 @@
       <plugin>
         <groupId>de.thetaphi</groupId>
         <artifactId>forbiddenapis</artifactId>
-        <version>3.10</version>
+        <version>3.11</version>
         <configuration>
-          <failOnUnsupportedJava>false</failOnUnsupportedJava>
           <signatures>
             @defaultMessage Time and randomness are arguments; the edge reads Agrona's clocks
             java.lang.System#nanoTime()

@@ -17,20 +17,19 @@ exit /b 4
 set "_java=java"
 if defined JAVA_HOME set "_java=%JAVA_HOME:"=%"
 if defined JAVA_HOME set "_java=%_java%\bin\java"
-rem Java knows this option from version 17 on.
-set "_flags=--enable-native-access=ALL-UNNAMED"
-"%_java%" %_flags% -version >nul 2>nul
+rem Java knows this option from version 25 on.
+"%_java%" -XX:-UseCompactObjectHeaders -version >nul 2>nul
 if "%errorlevel%"=="0" goto usable
->&2 echo starling: "%_java%" is missing, too old or does not start: install a Java runtime, 17 or later, or set JAVA_HOME
+>&2 echo starling: "%_java%" is missing, too old or does not start: install a Java runtime, 25 or later, or set JAVA_HOME
 exit /b 4
 
 :usable
-set "_flags=%_flags% --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED"
+set "_flags=--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED"
 set "_flags=%_flags% --add-opens=java.base/java.util.zip=ALL-UNNAMED"
 set "_flags=%_flags% --add-opens=java.base/sun.nio.ch=ALL-UNNAMED"
 set "_flags=%_flags% -Dorg.bytedeco.javacpp.maxphysicalbytes=0"
 set "_flags=%_flags% -Djava.awt.headless=true"
-set "_flags=%_flags% -Dsun.misc.unsafe.memory.access=allow"
+set "_flags=%_flags% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
 rem With the default thresholds, the C2 compiler competes with the lanes, for code that hardly matters.
 set "_flags=%_flags% -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000"
 set "_flags=%_flags% -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000"
@@ -49,7 +48,7 @@ set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,dev.starling.mod
 set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.CounterMode::*,0.005"
 set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.GHASH::*,0.005"
 rem These libraries serve the start and the plots, which are over before the code of C2 would pay off.
-set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,jdk.internal.org.objectweb.*::*,1"
+set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,jdk.internal.classfile.*::*,1"
 set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,jdk.internal.loader.*::*,1"
 set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,java.util.jar.*::*,1"
 set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,java.util.zip.Zip*::*,1"
@@ -63,7 +62,7 @@ set "_flags=%_flags% -XX:C1MaxInlineSize=8 -XX:Tier0ProfilingStartPercentage=500
 rem The lanes of train share the cores with C2. With less inlining, C2 does not compile the same code into many callers.
 if "%~1"=="train" set "_flags=%_flags% -XX:InlineSmallCode=500 -XX:FreqInlineSize=80"
 rem Otherwise the loading of classes causes full collections, which stop the lanes.
-set "_flags=%_flags% -XX:MetaspaceSize=128m -XX:YoungGenerationSizeSupplement=0 -Dsun.reflect.inflationThreshold=2000"
+set "_flags=%_flags% -XX:MetaspaceSize=128m -XX:YoungGenerationSizeSupplement=0"
 
 rem Java fails to start if two garbage collectors are selected. Delayed expansion copes with quotes in the options,
 rem but would remove exclamation marks from the arguments.

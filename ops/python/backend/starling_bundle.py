@@ -12,8 +12,8 @@ from typing import Callable
 
 # Beyond a member's libraries, for `starling status` and `starling certificate`, and the list of commands in the help.
 COMMAND_LIBRARIES = ["bcpkix-jdk18on", "bcprov-jdk18on", "bcutil-jdk18on", "jmdns", "starling-bench", "starling-sim"]
-JAVA_MODULES = ["java.base", "java.logging", "java.management", "java.naming", "java.sql", "java.xml", "jdk.crypto.ec",
-                "jdk.management", "jdk.net", "jdk.unsupported"]
+JAVA_MODULES = ["java.base", "java.logging", "java.management", "java.naming", "java.sql", "java.xml", "jdk.management",
+                "jdk.net", "jdk.unsupported"]
 # By the machine field of an ELF header: the architecture's name in a wheel's tag, and JavaCPP's name of the platform.
 ARCHITECTURES = {62: ("x86_64", "linux-x86_64"), 183: ("aarch64", "linux-arm64")}
 # The oldest glibc that has a manylinux tag for both architectures, and all that OpenBLAS's build needs.

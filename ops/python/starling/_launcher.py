@@ -16,7 +16,7 @@ from ._errors import StarlingError
 BUNDLE = Path(__file__).resolve().parent / "_bundle"
 BUNDLED_COMMANDS = ("member", "status", "token", "certificate")
 INSTALL_ARCHIVE = (
-    "install Java 17 or later, unpack starling-VERSION-linux-ARCH.tar.gz (`mvn -DskipTests package` builds it in "
+    "install Java 25 or later, unpack starling-VERSION-linux-ARCH.tar.gz (`mvn -DskipTests package` builds it in "
     "ops/target), and set STARLING_HOME to the unpacked folder or put its bin folder on the PATH")
 
 

@@ -10,7 +10,7 @@ public final class JvmFlags {
   /** Without the sizes of its heap, and what belongs to the test's own process. */
   public static List<String> inherited() {
     return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(flag -> flag.matches("(--add-|-Dorg\\.bytedeco|-XX:).*"))
+        .filter(flag -> flag.matches("(--|-Dorg\\.bytedeco|-XX:).*"))
         .toList();
   }
 }

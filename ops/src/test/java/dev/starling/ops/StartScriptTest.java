@@ -34,7 +34,7 @@ class StartScriptTest {
     }
     Files.copy(Path.of("bin", "starling"), folder.resolve("bin/starling"));
     Files.createFile(folder.resolve("lib/starling-ops.jar"));
-    Files.writeString(folder.resolve("java/release"), "JAVA_VERSION=\"17.0.1\"\n");
+    Files.writeString(folder.resolve("java/release"), "JAVA_VERSION=\"25.0.1\"\n");
     Path java = Files.writeString(folder.resolve("java/bin/java"), "#!/bin/sh\necho \"$@\"\n");
     assertThat(java.toFile().setExecutable(true)).isTrue();
   }
@@ -300,7 +300,7 @@ class StartScriptTest {
         """
         #!/bin/sh
         case $1 in
-          -XshowSettings*) echo '    java.specification.version = 17' >&2 ;;
+          -XshowSettings*) echo '    java.specification.version = 25' >&2 ;;
           *) echo "$@" "[$LC_CTYPE]" ;;
         esac
         """);

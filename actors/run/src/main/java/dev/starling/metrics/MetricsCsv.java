@@ -1,6 +1,5 @@
 package dev.starling.metrics;
 
-import com.fasterxml.jackson.core.io.NumberOutput;
 import dev.starling.check.Check;
 import dev.starling.platform.Platform;
 import dev.starling.saved.IoErrors;
@@ -134,10 +133,7 @@ public final class MetricsCsv implements AutoCloseable {
   }
 
   private static String cell(Number value) {
-    if (value == null) {
-      return "";
-    }
-    return value instanceof Double number ? NumberOutput.toString(number, true) : value.toString();
+    return value == null ? "" : value.toString();
   }
 
   private static void requireColumn(Path file, List<String> titles, MetricsColumn column) {

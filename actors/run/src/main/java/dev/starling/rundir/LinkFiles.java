@@ -1,6 +1,5 @@
 package dev.starling.rundir;
 
-import com.fasterxml.jackson.core.io.NumberOutput;
 import dev.starling.data.text.CsvText;
 import dev.starling.measure.LinkTable;
 import java.util.List;
@@ -71,6 +70,6 @@ final class LinkFiles {
   }
 
   private static String cell(double value) {
-    return Double.isNaN(value) ? "" : NumberOutput.toString(value, true);
+    return Double.isNaN(value) ? "" : String.valueOf(value);
   }
 }

@@ -155,7 +155,7 @@ class SiteSchedulesTest {
       int ill = data.schema().target().classes().indexOf("yes");
       for (int row = 0; run.releasesLosses() && row < data.validation().size(); row++) {
         double risk = MemoryDisk.riskAt(age.undo(data.validation().feature(row, 0)));
-        losses.accept(-Math.log(data.validation().target(row) == ill ? risk : 1 - risk));
+        losses.accept(-StrictMath.log(data.validation().target(row) == ill ? risk : 1 - risk));
       }
     }
     return losses.getAverage();

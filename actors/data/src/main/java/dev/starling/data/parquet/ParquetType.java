@@ -1,7 +1,6 @@
 package dev.starling.data.parquet;
 
 import ch.randelshofer.fastdoubleparser.JavaDoubleParser;
-import com.fasterxml.jackson.core.io.NumberOutput;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -79,10 +78,9 @@ public final class ParquetType {
   /** Returns the type that holds all of {@code values}, none of which counts as missing. */
   public static ParquetType holding(List<String> values) {
     return INFERRED.stream()
-        .filter(
-            type ->
-                values.stream().map(type::parse).filter(Objects::nonNull).distinct().count()
-                    == values.size())
+        .filter(type ->
+            values.stream().map(type::parse).filter(Objects::nonNull).distinct().count()
+                == values.size())
         .findFirst()
         .orElse(TEXT);
   }
@@ -250,7 +248,7 @@ public final class ParquetType {
       return null;
     }
     float value = Float.parseFloat(text);
-    return exact.equals(parseDouble(NumberOutput.toString(value, true))) ? value : null;
+    return exact.equals(parseDouble(String.valueOf(value))) ? value : null;
   }
 
   private static Object parseBoolean(String text) {

@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 
 /** Checks {@link MachineFacts} against the requirements of a node. Stateless. */
 final class Doctor {
-  private static final int OLDEST_JAVA = 17;
   private static final double MAX_HEAP_SHARE = 0.8;
   private static final long MIN_AVAILABLE_BYTES = 1L << 30;
   private static final long MIN_OPEN_FILES = 4096;
@@ -86,10 +85,6 @@ final class Doctor {
   }
 
   private static Finding java(Java java) {
-    if (java.feature() < OLDEST_JAVA) {
-      return Finding.fault(
-          "java", java.version() + " is too old", "install Java 17 or later, or set JAVA_HOME");
-    }
     if (!java.closedPackages().isEmpty()) {
       return Finding.fault(
           "java",

@@ -22,10 +22,9 @@ record MachineFacts(
   /**
    * The JVM.
    *
-   * @param feature the feature release: 17, 21, …
    * @param closedPackages JDK packages that Aeron and Akka need but that are not opened to them
    */
-  record Java(int feature, String version, List<String> closedPackages) {}
+  record Java(String version, List<String> closedPackages) {}
 
   /**
    * The native libraries.

@@ -95,7 +95,7 @@ public final class MachineReader {
     Module module = MachineReader.class.getModule();
     List<String> closed =
         PACKAGES.stream().filter(name -> !Object.class.getModule().isOpen(name, module)).toList();
-    return new Java(Runtime.version().feature(), System.getProperty("java.version"), closed);
+    return new Java(System.getProperty("java.version"), closed);
   }
 
   private static Natives natives() {
@@ -169,12 +169,11 @@ public final class MachineReader {
       return Optional.of(true);
     }
     return SystemFiles.answer("timedatectl", "show", "--property=NTPSynchronized", "--value")
-        .flatMap(
-            said ->
-                switch (said) {
-                  case "yes" -> Optional.of(true);
-                  case "no" -> Optional.of(false);
-                  default -> Optional.empty();
-                });
+        .flatMap(said ->
+            switch (said) {
+              case "yes" -> Optional.of(true);
+              case "no" -> Optional.of(false);
+              default -> Optional.empty();
+            });
   }
 }

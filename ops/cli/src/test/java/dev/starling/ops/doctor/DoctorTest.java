@@ -32,7 +32,7 @@ class DoctorTest {
           new Address("eth0", "192.0.2.10", false),
           new Address("wlan0", "198.51.100.7", false));
 
-  private Java java = new Java(17, "17.0.15", List.of());
+  private Java java = new Java("25.0.3", List.of());
   private Natives natives = new Natives(OptionalInt.of(1), "Haswell", "", CACHE);
   private Processors processors = new Processors(4, OptionalDouble.empty());
   private Memory memory = new Memory(16_384 * MIB, 12_000 * MIB, 4096 * MIB);
@@ -50,12 +50,10 @@ class DoctorTest {
 
   @Test
   void shouldNameTheFlagThatJavaLacks() {
-    java = new Java(17, "17.0.15", List.of("jdk.internal.misc"));
+    java = new Java("25.0.3", List.of("jdk.internal.misc"));
     assertThat(found("java").level()).isEqualTo(Level.FAULT);
     assertThat(found("java").remedy())
         .contains("--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED");
-    java = new Java(11, "11.0.2", List.of());
-    assertThat(found("java").text()).contains("11.0.2 is too old");
   }
 
   @Test

@@ -260,7 +260,7 @@ public final class Chart {
 
   /** XChart requires distinct names; the legend has the labels. */
   private String nextKey() {
-    return "series " + canvas.getSeriesMap().size();
+    return "series " + canvas.getSeriesCollection().size();
   }
 
   private static XYSeries style(XYSeries series, Pen pen) {

@@ -1,6 +1,5 @@
 package dev.starling.ops.predict;
 
-import com.fasterxml.jackson.core.io.NumberOutput;
 import dev.starling.data.sample.PredictionInput.Cell;
 import dev.starling.data.text.CsvText;
 import java.util.ArrayList;
@@ -35,6 +34,6 @@ record CsvSyntax(List<String> names, DecimalMark decimal) implements LineSyntax 
 
   @Override
   public String probability(float value) {
-    return decimal.number(NumberOutput.toString(value, true));
+    return decimal.number(String.valueOf(value));
   }
 }

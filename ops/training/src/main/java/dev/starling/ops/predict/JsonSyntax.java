@@ -1,7 +1,6 @@
 package dev.starling.ops.predict;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import com.fasterxml.jackson.core.io.NumberOutput;
 import dev.starling.data.sample.PredictionInput.Cell;
 import dev.starling.saved.UniqueNames;
 import java.util.ArrayList;
@@ -49,7 +48,7 @@ record JsonSyntax(List<String> columns, List<String> classes) implements LineSyn
 
   @Override
   public String probability(float value) {
-    String text = NumberOutput.toString(value, true);
+    String text = String.valueOf(value);
     return Float.isFinite(value) ? text : quoted(text);
   }
 

@@ -1,7 +1,6 @@
 package dev.starling.data.table.block;
 
 import ch.randelshofer.fastdoubleparser.JavaDoubleParser;
-import com.fasterxml.jackson.core.io.NumberOutput;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -95,8 +94,7 @@ public enum ValueType {
         }
       }
     }
-    return Double.doubleToRawLongBits(
-        JavaDoubleParser.parseDouble(NumberOutput.toString(finite, true)));
+    return Double.doubleToRawLongBits(JavaDoubleParser.parseDouble(String.valueOf(finite)));
   }
 
   boolean isTime() {
@@ -129,9 +127,8 @@ public enum ValueType {
     return switch (this) {
       case DECIMAL, FIXED_POINT -> BigDecimal.valueOf(bits >> 4, (int) (bits & 15)).toPlainString();
       case INTEGER -> Long.toString(bits);
-      // Jackson writes the shortest decimal, whereas the JDK's digits depend on its version.
-      case DOUBLE -> NumberOutput.toString(Double.longBitsToDouble(bits), true);
-      case FLOAT -> NumberOutput.toString((float) Double.longBitsToDouble(bits), true);
+      case DOUBLE -> Double.toString(Double.longBitsToDouble(bits));
+      case FLOAT -> Float.toString((float) Double.longBitsToDouble(bits));
       case DAYS -> LocalDate.ofEpochDay(bits).toString();
       default -> instant(bits).toString();
     };

@@ -2,6 +2,7 @@ package dev.starling.data.table.format;
 
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import dev.starling.data.DataException;
 import java.io.IOException;
 import java.io.Reader;
@@ -68,8 +69,8 @@ enum Separator implements RowSyntax.Delimited {
     try (CsvReader<Row> rows =
         CsvReader.builder()
             .fieldSeparator(mark)
-            .allowMissingFields(true)
-            .allowExtraFields(true)
+            .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
+            .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
             .trimWhitespacesAroundQuotes(mayHaveQuotes)
             .maxBufferSize(Integer.MAX_VALUE / 2)
             .build(buffer, new QuoteLimit(name, marked, buffer))) {

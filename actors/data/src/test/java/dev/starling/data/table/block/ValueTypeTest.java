@@ -2,7 +2,6 @@ package dev.starling.data.table.block;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.io.NumberOutput;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -14,12 +13,10 @@ class ValueTypeTest {
             IntStream.concat(powersOfTwo, IntStream.range(0, 200_000).map(i -> i * 0x9E3779B9))
                 .mapToObj(Float::intBitsToFloat)
                 .filter(Float::isFinite)
-                .filter(
-                    value ->
-                        ValueType.bitsOf(value)
-                            != Double.doubleToRawLongBits(
-                                Double.parseDouble(
-                                    NumberOutput.toString(value.floatValue(), true)))))
+                .filter(value ->
+                    ValueType.bitsOf(value)
+                        != Double.doubleToRawLongBits(
+                            Double.parseDouble(Float.toString(value.floatValue())))))
         .isEmpty();
   }
 }
