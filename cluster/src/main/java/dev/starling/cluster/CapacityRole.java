@@ -25,13 +25,12 @@ public final class CapacityRole {
   public static NodeCapacity read(Member member) {
     return value(member, LANES)
         .map(text -> text.split(MEMORY, 2))
-        .map(
-            numbers ->
-                new NodeCapacity(
-                    Integer.parseInt(numbers[0]),
-                    Long.parseLong(numbers[1]),
-                    Long.parseLong(value(member, HEAP).orElse("0")),
-                    Double.parseDouble(value(member, SPEED).orElse("0"))))
+        .map(numbers ->
+            new NodeCapacity(
+                Integer.parseInt(numbers[0]),
+                Long.parseLong(numbers[1]),
+                Long.parseLong(value(member, HEAP).orElse("0")),
+                Double.parseDouble(value(member, SPEED).orElse("0"))))
         .orElse(NodeCapacity.NONE);
   }
 

@@ -49,12 +49,11 @@ class ArchitectureTest {
           type ->
               type.getBaseComponentType()
                   .getSource()
-                  .filter(
-                      source ->
-                          source
-                              .getUri()
-                              .toString()
-                              .matches(".*(/actors/core/target/|/starling-core-).*"))
+                  .filter(source ->
+                      source
+                          .getUri()
+                          .toString()
+                          .matches(".*(/actors/core/target/|/starling-core-).*"))
                   .isPresent());
 
   @ArchTest

@@ -71,14 +71,13 @@ class ArchiveIT {
     assertThat(lines)
         .filteredOn(line -> line.contains(",staleness,"))
         .hasSize(4)
-        .allSatisfy(
-            line -> {
-              // A quoted cell, such as the latency, may hold commas.
-              String[] cells = line.replaceAll("\"[^\"]*\"", "").split(",", -1);
-              double target = Double.parseDouble(cells[header.indexOf("gossip_staleness_target")]);
-              assertThat(Double.parseDouble(cells[header.indexOf("mean")]))
-                  .isCloseTo(target, withinPercentage(10));
-            });
+        .allSatisfy(line -> {
+          // A quoted cell, such as the latency, may hold commas.
+          String[] cells = line.replaceAll("\"[^\"]*\"", "").split(",", -1);
+          double target = Double.parseDouble(cells[header.indexOf("gossip_staleness_target")]);
+          assertThat(Double.parseDouble(cells[header.indexOf("mean")]))
+              .isCloseTo(target, withinPercentage(10));
+        });
   }
 
   @Test

@@ -289,22 +289,21 @@ final class Federation implements AutoCloseable {
 
   /** Waits until every two sites in this process are connected, if their policies allow it. */
   void awaitSites() {
-    nodes.forEach(
-        (name, node) -> {
-          List<String> peers =
-              nodes.keySet().stream()
-                  .filter(other -> allows(name, other) && allows(other, name))
-                  .map(this::address)
-                  .toList();
-          await(
-              "all sites",
-              () ->
-                  node.status().nodes().stream()
-                      .filter(ClusterStatus.NodeStatus::isReachable)
-                      .map(ClusterStatus.NodeStatus::address)
-                      .toList()
-                      .containsAll(peers));
-        });
+    nodes.forEach((name, node) -> {
+      List<String> peers =
+          nodes.keySet().stream()
+              .filter(other -> allows(name, other) && allows(other, name))
+              .map(this::address)
+              .toList();
+      await(
+          "all sites",
+          () ->
+              node.status().nodes().stream()
+                  .filter(ClusterStatus.NodeStatus::isReachable)
+                  .map(ClusterStatus.NodeStatus::address)
+                  .toList()
+                  .containsAll(peers));
+    });
   }
 
   private boolean allows(String site, String peer) {

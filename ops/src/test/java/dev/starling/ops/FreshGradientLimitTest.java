@@ -47,7 +47,8 @@ public class FreshGradientLimitTest {
         --step-schedule constant --update-rate 200 --updates 0 --seconds 15
         --set clock.speeds=[1,1,1,1,5]
         --set faults.enabled=true --set faults.loss=0.5 --set %4$s=uniform:0,0.111
-        --no-bounds --quiet --set output.report=false --out %5$s"""
+        --no-bounds --quiet --set output.report=false --out %5$s\
+        """
             .formatted(
                 command, DistanceToLabel.class.getName(), table, delay, folder.resolve("run"));
 

@@ -12,10 +12,9 @@ class HelpPagesTest {
   void shouldHoldWhatEachCommandSaysOfItself() {
     Map<String, String> pages = HelpPages.inColours();
     assertThat(pages).containsKeys("starling", "starling train", "starling runs show");
-    pages.forEach(
-        (command, page) -> {
-          String typed = (command + " --help").substring("starling ".length());
-          assertThat(page.replaceAll(COLOUR, "")).isEqualTo(Capture.of(typed.split(" ")).out());
-        });
+    pages.forEach((command, page) -> {
+      String typed = (command + " --help").substring("starling ".length());
+      assertThat(page.replaceAll(COLOUR, "")).isEqualTo(Capture.of(typed.split(" ")).out());
+    });
   }
 }

@@ -166,9 +166,8 @@ class ManualWordsTest {
   private static Set<String> options() {
     Set<String> commands = commandLine(Set.of()).getSubcommands().keySet();
     return commandLine(commands).getSubcommands().values().stream()
-        .flatMap(
-            command ->
-                Stream.concat(Stream.of(command), command.getSubcommands().values().stream()))
+        .flatMap(command ->
+            Stream.concat(Stream.of(command), command.getSubcommands().values().stream()))
         .flatMap(command -> command.getCommandSpec().options().stream())
         .flatMap(option -> Stream.of(option.names()))
         .collect(Collectors.toSet());

@@ -49,9 +49,8 @@ class RunsAmongSitesTest {
         mixed,
         SiteReportJson.Provenance.NONE,
         Stream.of(reports)
-            .map(
-                report ->
-                    new SiteReportJson.Entry(report.site(), Optional.of(report), SiteFault.NONE))
+            .map(report ->
+                new SiteReportJson.Entry(report.site(), Optional.of(report), SiteFault.NONE))
             .toList(),
         "",
         List.of());

@@ -166,12 +166,11 @@ class SeparateDisksTest {
     Files.writeString(
         data.resolve("t.csv"),
         IntStream.range(0, 600)
-            .mapToObj(
-                row ->
-                    StrictMath.sin(row)
-                        + ","
-                        + StrictMath.cos(3.0 * row)
-                        + (StrictMath.sin(row) > 0 ? ",yes" : ",no"))
+            .mapToObj(row ->
+                StrictMath.sin(row)
+                    + ","
+                    + StrictMath.cos(3.0 * row)
+                    + (StrictMath.sin(row) > 0 ? ",yes" : ",no"))
             .collect(Collectors.joining("\n", "a,b,label\n", "\n")));
     Process node =
         start(

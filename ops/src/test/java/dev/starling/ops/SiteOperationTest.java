@@ -343,9 +343,8 @@ class SiteOperationTest {
       assertThat(line.find()).isTrue();
       URI page = URI.create(line.group(1));
       CompletableFuture<Capture> training =
-          Federation.inBackground(
-              () ->
-                  sites.train(out, "--target", "ill", "--seconds", "600", "--patience", "100000"));
+          Federation.inBackground(() ->
+              sites.train(out, "--target", "ill", "--seconds", "600", "--patience", "100000"));
       List.of("a", "b", "c").forEach(site -> sites.awaitSteps(site, 50, training));
 
       Federation.await(

@@ -322,13 +322,12 @@ class StrictSitesTest {
     SiteRequest request = propose();
 
     Map.of("steps.batch=1", "min-batch", "run.model=class:" + Tripwire.class.getName(), "models")
-        .forEach(
-            (setting, rule) -> {
-              SiteRequest changed = request(SCHEMA, setting).withRunId(request.runId());
-              assertThat(refusal("b", new Question.Proposal(request))).isEmpty();
-              assertThat(refusal("b", new Question.Start(sites.credentials("alice").sign(changed))))
-                  .contains("refused by rule " + rule);
-            });
+        .forEach((setting, rule) -> {
+          SiteRequest changed = request(SCHEMA, setting).withRunId(request.runId());
+          assertThat(refusal("b", new Question.Proposal(request))).isEmpty();
+          assertThat(refusal("b", new Question.Start(sites.credentials("alice").sign(changed))))
+              .contains("refused by rule " + rule);
+        });
     assertThat(System.getProperty(Tripwire.PROPERTY)).isNull();
   }
 
@@ -417,10 +416,9 @@ class StrictSitesTest {
     edits.put("a binary file", table -> "\0\0\0" + MARKER + "\0\0\0\n");
     edits.put("JSON", table -> "{\"" + MARKER + "\": [1, 2\n");
     return Stream.of("train.csv", "test.csv")
-        .flatMap(
-            file ->
-                edits.entrySet().stream()
-                    .map(edit -> Arguments.of(file, edit.getKey(), edit.getValue())));
+        .flatMap(file ->
+            edits.entrySet().stream()
+                .map(edit -> Arguments.of(file, edit.getKey(), edit.getValue())));
   }
 
   @ParameterizedTest(name = "{0}: {1}")
@@ -446,9 +444,8 @@ class StrictSitesTest {
     assertThat(answers)
         .as(what)
         .map(Federation::fault)
-        .allMatch(
-            fault ->
-                fault.hasKind(SiteFault.DATA) && fault.text().contains("in the log of node b"));
+        .allMatch(fault ->
+            fault.hasKind(SiteFault.DATA) && fault.text().contains("in the log of node b"));
     assertThat(
             answers
                 + " "
@@ -505,9 +502,8 @@ class StrictSitesTest {
     Stream.of(settings).map(each -> each.split("=", 2)).forEach(pair -> keys.put(pair[0], pair[1]));
     List<SiteRequest.Participant> participants =
         SITES.stream()
-            .map(
-                site ->
-                    new SiteRequest.Participant(site, sites.address(site), Federation.TRAIN_ROWS))
+            .map(site ->
+                new SiteRequest.Participant(site, sites.address(site), Federation.TRAIN_ROWS))
             .toList();
     SiteRequest request =
         SiteRequest.of("request-" + ++requests, keys, participants).withQuorum(SITES.size());

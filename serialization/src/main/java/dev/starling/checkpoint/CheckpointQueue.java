@@ -76,12 +76,11 @@ public final class CheckpointQueue {
       room.release();
       throw fault;
     }
-    disk.execute(
-        () -> {
-          save(bytes);
-          idle.add(filled);
-          room.release();
-        });
+    disk.execute(() -> {
+      save(bytes);
+      idle.add(filled);
+      room.release();
+    });
     return bytes.remaining();
   }
 
@@ -101,14 +100,13 @@ public final class CheckpointQueue {
   /** Finds a learner's newest checkpoint after all earlier saves have finished. */
   public CompletionStage<CheckpointFiles.Found> find(int learner) {
     CompletableFuture<CheckpointFiles.Found> answer = new CompletableFuture<>();
-    disk.execute(
-        () -> {
-          try {
-            answer.complete(store.newest(learner));
-          } catch (IOException | RuntimeException fault) {
-            answer.completeExceptionally(fault);
-          }
-        });
+    disk.execute(() -> {
+      try {
+        answer.complete(store.newest(learner));
+      } catch (IOException | RuntimeException fault) {
+        answer.completeExceptionally(fault);
+      }
+    });
     return answer;
   }
 

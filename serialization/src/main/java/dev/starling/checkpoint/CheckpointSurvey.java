@@ -52,12 +52,11 @@ public record CheckpointSurvey(List<Header> newest, List<String> damaged) {
     Map<Integer, Header> newest = new TreeMap<>();
     surveys.stream()
         .flatMap(survey -> survey.newest.stream())
-        .forEach(
-            header ->
-                newest.merge(
-                    header.learner(),
-                    header,
-                    BinaryOperator.maxBy(Comparator.comparingLong(Header::sequence))));
+        .forEach(header ->
+            newest.merge(
+                header.learner(),
+                header,
+                BinaryOperator.maxBy(Comparator.comparingLong(Header::sequence))));
     return new CheckpointSurvey(
         List.copyOf(newest.values()),
         surveys.stream().flatMap(survey -> survey.damaged.stream()).distinct().toList());

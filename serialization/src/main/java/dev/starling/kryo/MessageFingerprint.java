@@ -29,9 +29,8 @@ public final class MessageFingerprint {
         type.isEnum()
             ? Arrays.stream(type.getEnumConstants()).map(constant -> ((Enum<?>) constant).name())
             : Arrays.stream(type.getRecordComponents())
-                .map(
-                    component ->
-                        component.getGenericType().getTypeName() + " " + component.getName());
+                .map(component ->
+                    component.getGenericType().getTypeName() + " " + component.getName());
     return type.getName() + parts.toList();
   }
 }

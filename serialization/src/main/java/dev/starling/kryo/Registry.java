@@ -95,11 +95,10 @@ final class Registry {
   private static List<Class<?>> implementations(Class<?> type) {
     return Stream.of(
             type.isSealed() ? type.getPermittedSubclasses() : type.getNestHost().getNestMembers())
-        .filter(
-            each ->
-                (each.isRecord() || each.isEnum() || each.isSealed())
-                    && each != type
-                    && type.isAssignableFrom(each))
+        .filter(each ->
+            (each.isRecord() || each.isEnum() || each.isSealed())
+                && each != type
+                && type.isAssignableFrom(each))
         .filter(each -> !NoSerializationVerificationNeeded.class.isAssignableFrom(each))
         .toList();
   }

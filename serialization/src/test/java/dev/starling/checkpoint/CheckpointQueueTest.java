@@ -30,10 +30,9 @@ class CheckpointQueueTest {
       assertThat(saver.trySave(writer -> SampleState.fill(writer, sequence))).isEqualTo(bytes);
     }
     assertThat(
-            saver.trySave(
-                writer -> {
-                  throw new AssertionError("there is no room");
-                }))
+            saver.trySave(writer -> {
+              throw new AssertionError("there is no room");
+            }))
         .isZero();
     disk.poll().run();
     assertThat(saver.trySave(writer -> SampleState.fill(writer, 50))).isEqualTo(bytes);

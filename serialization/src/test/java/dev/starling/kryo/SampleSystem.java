@@ -54,11 +54,10 @@ final class SampleSystem {
   /** A reference whose first message completes {@code received}. */
   ActorRef<Pong> receiver(CompletableFuture<Pong> received) {
     Behavior<Pong> completing =
-        Behaviors.receiveMessage(
-            pong -> {
-              received.complete(pong);
-              return Behaviors.same();
-            });
+        Behaviors.receiveMessage(pong -> {
+          received.complete(pong);
+          return Behaviors.same();
+        });
     return system.systemActorOf(completing, "receiver-" + receivers++, Props.empty());
   }
 

@@ -90,10 +90,8 @@ class StarlingKryoSerializerTest {
         .hasMessageContaining("holds null");
     List<String> names = new ArrayList<>();
     names.add(null);
-    assertThatThrownBy(
-            () ->
-                serializer.toBinary(
-                    new SampleMessages.Lists(names, List.of(), List.of(), List.of())))
+    assertThatThrownBy(() ->
+            serializer.toBinary(new SampleMessages.Lists(names, List.of(), List.of(), List.of())))
         .hasMessageContaining("holds null");
     assertThatThrownBy(() -> serializer.toBinary(null))
         .isInstanceOf(IllegalArgumentException.class);
@@ -122,14 +120,13 @@ class StarlingKryoSerializerTest {
     List<CompletableFuture<Void>> workers = new ArrayList<>();
     for (int worker = 0; worker < 4; worker++) {
       workers.add(
-          CompletableFuture.runAsync(
-              () -> {
-                for (int round = 0; round < 200; round++) {
-                  for (Sample message : SampleMessages.all(receiver)) {
-                    assertThat(read(serializer.toBinary(message))).isEqualTo(message);
-                  }
-                }
-              }));
+          CompletableFuture.runAsync(() -> {
+            for (int round = 0; round < 200; round++) {
+              for (Sample message : SampleMessages.all(receiver)) {
+                assertThat(read(serializer.toBinary(message))).isEqualTo(message);
+              }
+            }
+          }));
     }
     for (CompletableFuture<Void> worker : workers) {
       worker.get(WAIT_SECONDS, TimeUnit.SECONDS);

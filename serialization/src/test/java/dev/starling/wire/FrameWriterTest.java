@@ -59,15 +59,12 @@ class FrameWriterTest {
     UnsafeBuffer buffer = FrameBytes.buffer(FrameWriter.parameterFrameBytes(10));
 
     for (int frameOffset : new int[] {-1, 1, Integer.MAX_VALUE}) {
-      assertThatThrownBy(
-              () ->
-                  writer.encodeParameters(
-                      buffer, frameOffset, FrameKind.PUSH_PARAMETERS, theta, 0, 10))
+      assertThatThrownBy(() ->
+              writer.encodeParameters(buffer, frameOffset, FrameKind.PUSH_PARAMETERS, theta, 0, 10))
           .isInstanceOf(IndexOutOfBoundsException.class);
-      assertThatThrownBy(
-              () ->
-                  writer.encodeVersions(
-                      buffer, frameOffset, FrameKind.PUSH_VERSIONS, new long[5], 0, 5))
+      assertThatThrownBy(() ->
+              writer.encodeVersions(
+                  buffer, frameOffset, FrameKind.PUSH_VERSIONS, new long[5], 0, 5))
           .isInstanceOf(IndexOutOfBoundsException.class);
     }
     assertThat(FrameBytes.hex(buffer)).matches("0*");
@@ -79,16 +76,14 @@ class FrameWriterTest {
     int[][] slices = {{-1, 1}, {0, 0}, {0, -1}, {100, 1}, {91, 10}, {1, Integer.MAX_VALUE}};
 
     for (int[] slice : slices) {
-      assertThatThrownBy(
-              () ->
-                  writer.encodeParameters(
-                      buffer, 0, FrameKind.PUSH_PARAMETERS, theta, slice[0], slice[1]))
+      assertThatThrownBy(() ->
+              writer.encodeParameters(
+                  buffer, 0, FrameKind.PUSH_PARAMETERS, theta, slice[0], slice[1]))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("among 100");
-      assertThatThrownBy(
-              () ->
-                  writer.encodeVersions(
-                      buffer, 0, FrameKind.PUSH_VERSIONS, new long[100], slice[0], slice[1]))
+      assertThatThrownBy(() ->
+              writer.encodeVersions(
+                  buffer, 0, FrameKind.PUSH_VERSIONS, new long[100], slice[0], slice[1]))
           .isInstanceOf(IllegalArgumentException.class);
     }
   }

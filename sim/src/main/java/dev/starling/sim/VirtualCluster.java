@@ -167,11 +167,10 @@ public final class VirtualCluster implements AutoCloseable {
   /** Starts the clocks; call once. */
   public void start() {
     liveSlots()
-        .forEach(
-            learnerSlot -> {
-              membership.announceLivePeers(learnerSlot);
-              learnerSlot.start(nowNs);
-            });
+        .forEach(learnerSlot -> {
+          membership.announceLivePeers(learnerSlot);
+          learnerSlot.start(nowNs);
+        });
     if (machines != null) {
       machines.start(nowNs);
     }
@@ -364,15 +363,14 @@ public final class VirtualCluster implements AutoCloseable {
   /** Stops all clocks. Models no longer change, and frames in flight are not delivered. */
   public void stop() {
     liveSlots()
-        .forEach(
-            learnerSlot -> {
-              wakes.clear(slot(learnerSlot.id(), Wake.STEP));
-              wakes.clear(slot(learnerSlot.id(), Wake.GOSSIP));
-              learnerSlot.stop(nowNs);
-              if (exchanges != null) {
-                exchanges.silence(learnerSlot.id());
-              }
-            });
+        .forEach(learnerSlot -> {
+          wakes.clear(slot(learnerSlot.id(), Wake.STEP));
+          wakes.clear(slot(learnerSlot.id(), Wake.GOSSIP));
+          learnerSlot.stop(nowNs);
+          if (exchanges != null) {
+            exchanges.silence(learnerSlot.id());
+          }
+        });
   }
 
   /** Delivers the frames in flight after {@link #stop}; their receivers refuse them. */

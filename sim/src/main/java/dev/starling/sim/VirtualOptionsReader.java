@@ -37,32 +37,31 @@ public final class VirtualOptionsReader {
         config.parse(Keys.NETWORK_PARTITIONS, text -> partitions(text, run.learners()));
     Bursts bursts =
         config.make(() -> new Bursts(config.get(Keys.BURSTS), config.get(Keys.BURST_PERIOD)));
-    return config.make(
-        () ->
-            new VirtualOptions(
-                config.get(Keys.STEP_TIME),
-                config.get(Keys.STEP_JITTER),
-                config.get(Keys.EVALUATED_LEARNERS),
-                new NetworkOptions(
-                    config.get(Keys.NETWORK_FRAME),
-                    latency,
-                    config.get(Keys.NETWORK_BANDWIDTH),
-                    config.get(Keys.NETWORK_BANDWIDTH_FACTORS),
-                    config.get(Keys.NETWORK_LOSS),
-                    config.get(Keys.NETWORK_FRAME_LOSS),
-                    config.get(Keys.NETWORK_DUPLICATION),
-                    config.get(Keys.NETWORK_REORDERING),
-                    config.get(Keys.NETWORK_REORDERING_DELAY),
-                    partitions),
-                new ChurnOptions(
-                    run.churn().events(),
-                    config.get(Keys.CHURN_MEAN_UP),
-                    config.get(Keys.CHURN_MEAN_DOWN),
-                    config.get(Keys.CHURN_CRASHES),
-                    run.churn().detectionSeconds(),
-                    config.get(Keys.CHURN_CHECKPOINT)),
-                bursts,
-                machines(config, run, bursts)));
+    return config.make(() ->
+        new VirtualOptions(
+            config.get(Keys.STEP_TIME),
+            config.get(Keys.STEP_JITTER),
+            config.get(Keys.EVALUATED_LEARNERS),
+            new NetworkOptions(
+                config.get(Keys.NETWORK_FRAME),
+                latency,
+                config.get(Keys.NETWORK_BANDWIDTH),
+                config.get(Keys.NETWORK_BANDWIDTH_FACTORS),
+                config.get(Keys.NETWORK_LOSS),
+                config.get(Keys.NETWORK_FRAME_LOSS),
+                config.get(Keys.NETWORK_DUPLICATION),
+                config.get(Keys.NETWORK_REORDERING),
+                config.get(Keys.NETWORK_REORDERING_DELAY),
+                partitions),
+            new ChurnOptions(
+                run.churn().events(),
+                config.get(Keys.CHURN_MEAN_UP),
+                config.get(Keys.CHURN_MEAN_DOWN),
+                config.get(Keys.CHURN_CRASHES),
+                run.churn().detectionSeconds(),
+                config.get(Keys.CHURN_CHECKPOINT)),
+            bursts,
+            machines(config, run, bursts)));
   }
 
   private static List<NetworkPartition> partitions(String text, int learners) {

@@ -246,9 +246,8 @@ public final class VirtualRun {
             meter.window().measured(),
             meter::links,
             results.stream()
-                .map(
-                    result ->
-                        result.score(result.validation(), cluster.host(result.learner()).best()))
+                .map(result ->
+                    result.score(result.validation(), cluster.host(result.learner()).best()))
                 .toList(),
             results.stream()
                 .map(result -> result.score(result.test(), cluster.host(result.learner()).best()))

@@ -84,11 +84,10 @@ class VrlSgdTest {
       bowls.start().runUntil(SECONDS);
       assertThat(bowls.cluster.live().stream().boxed())
           .hasSizeGreaterThanOrEqualTo(LEARNERS - 1)
-          .allSatisfy(
-              id ->
-                  assertThat((double) bowls.cluster.learner(id).parameters().get(0))
-                      .as("seed %d, learner %d", SEED, id)
-                      .isCloseTo(optimum, TOLERANCE));
+          .allSatisfy(id ->
+              assertThat((double) bowls.cluster.learner(id).parameters().get(0))
+                  .as("seed %d, learner %d", SEED, id)
+                  .isCloseTo(optimum, TOLERANCE));
     }
   }
 

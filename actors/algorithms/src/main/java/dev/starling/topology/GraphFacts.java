@@ -86,14 +86,12 @@ public record GraphFacts(
 
   private static boolean isDirected(MixingRounds rounds) {
     return IntStream.range(0, looked(rounds))
-        .anyMatch(
-            round ->
-                IntStream.range(0, rounds.size())
-                    .anyMatch(
-                        i ->
-                            !Arrays.equals(
-                                sorted(rounds.readers(i, round)),
-                                sorted(rounds.row(i, round).neighbours()))));
+        .anyMatch(round ->
+            IntStream.range(0, rounds.size())
+                .anyMatch(i ->
+                    !Arrays.equals(
+                        sorted(rounds.readers(i, round)),
+                        sorted(rounds.row(i, round).neighbours()))));
   }
 
   private static int[] sorted(int... learners) {

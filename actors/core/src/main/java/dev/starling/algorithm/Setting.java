@@ -122,10 +122,9 @@ public final class Setting {
 
   private static Interval interval(String name, String range) {
     return Interval.parse(range)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "the range of %s must be an interval such as (0, 1] or [1, inf), was '%s'"
-                        .formatted(name, range)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "the range of %s must be an interval such as (0, 1] or [1, inf), was '%s'"
+                    .formatted(name, range)));
   }
 }

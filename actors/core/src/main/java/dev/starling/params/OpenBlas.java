@@ -89,10 +89,9 @@ public final class OpenBlas {
         pointer == 0
             ? passed
             : Arrays.stream(KernelSet.values())
-                .filter(
-                    set ->
-                        NativeEnvironment.addressOf("gotoblas_" + set.name())
-                            == UnsafeApi.getLong(pointer))
+                .filter(set ->
+                    NativeEnvironment.addressOf("gotoblas_" + set.name())
+                        == UnsafeApi.getLong(pointer))
                 .findFirst();
     return loaded.map(KernelSet::coreName).orElse(UNKNOWN);
   }

@@ -77,10 +77,9 @@ public record DataSchema(
   public DataSchema withMapping(Map<String, ColumnMapping> ofSite) {
     Map<String, ColumnMapping> used = new TreeMap<>(ofSite);
     used.keySet()
-        .removeIf(
-            name ->
-                !name.equals(target.name())
-                    && columns.stream().noneMatch(column -> column.name().equals(name)));
+        .removeIf(name ->
+            !name.equals(target.name())
+                && columns.stream().noneMatch(column -> column.name().equals(name)));
     return new DataSchema(columns, target, units, used);
   }
 

@@ -43,15 +43,13 @@ public final class Parallel {
         tasks,
         sink ->
             IntStream.range(0, tasks)
-                .forEach(
-                    first ->
-                        sink.accept(
-                            () -> {
-                              for (int index = first; index < count; index += tasks) {
-                                action.accept(index);
-                              }
-                              return first;
-                            })),
+                .forEach(first ->
+                    sink.accept(() -> {
+                      for (int index = first; index < count; index += tasks) {
+                        action.accept(index);
+                      }
+                      return first;
+                    })),
         done -> {});
   }
 
@@ -64,18 +62,17 @@ public final class Parallel {
   public static <T> void inOrder(int ahead, Source<T> source, Consumer<T> sink) {
     Queue<FutureTask<T>> pending = new ArrayDeque<>();
     try {
-      source.submitTo(
-          work -> {
-            FutureTask<T> task = new FutureTask<>(work::get);
-            pending.add(task);
-            HELPERS.execute(task);
-            try {
-              deliver(pending, ahead, sink);
-            } catch (RuntimeException error) {
-              pending.clear();
-              throw new Passing(pending, error);
-            }
-          });
+      source.submitTo(work -> {
+        FutureTask<T> task = new FutureTask<>(work::get);
+        pending.add(task);
+        HELPERS.execute(task);
+        try {
+          deliver(pending, ahead, sink);
+        } catch (RuntimeException error) {
+          pending.clear();
+          throw new Passing(pending, error);
+        }
+      });
     } catch (Passing passing) {
       throw passing.owner == pending ? (RuntimeException) passing.getCause() : passing;
     } catch (RuntimeException ofSource) {

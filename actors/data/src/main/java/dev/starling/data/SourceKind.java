@@ -28,11 +28,10 @@ public enum SourceKind {
   /** Returns the kind of a name without its options. */
   static SourceKind of(String name) {
     return Stream.of(values())
-        .filter(
-            kind ->
-                kind.namesFiles()
-                    ? name.startsWith(kind.prefix)
-                    : (name + ":").startsWith(kind.prefix + ":"))
+        .filter(kind ->
+            kind.namesFiles()
+                ? name.startsWith(kind.prefix)
+                : (name + ":").startsWith(kind.prefix + ":"))
         .findFirst()
         .orElseThrow();
   }

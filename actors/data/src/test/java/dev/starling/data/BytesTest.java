@@ -12,11 +12,10 @@ class BytesTest {
     String text = "ä".repeat(70_000);
     ByteBuffer in =
         ByteBuffer.wrap(
-            Bytes.of(
-                out -> {
-                  Bytes.writeText(out, text);
-                  out.writeLong(7);
-                }));
+            Bytes.of(out -> {
+              Bytes.writeText(out, text);
+              out.writeLong(7);
+            }));
 
     assertThat(Bytes.readText(in)).isEqualTo(text);
     assertThat(in.getLong()).isEqualTo(7);

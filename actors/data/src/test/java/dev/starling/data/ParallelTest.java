@@ -19,14 +19,12 @@ class ParallelTest {
         5,
         tasks ->
             IntStream.range(0, 100)
-                .forEach(
-                    count ->
-                        tasks.accept(
-                            () -> {
-                              AtomicInteger calls = new AtomicInteger();
-                              Parallel.forEach(count, any -> calls.incrementAndGet());
-                              return calls.get();
-                            })),
+                .forEach(count ->
+                    tasks.accept(() -> {
+                      AtomicInteger calls = new AtomicInteger();
+                      Parallel.forEach(count, any -> calls.incrementAndGet());
+                      return calls.get();
+                    })),
         sums::add);
 
     assertThat(sums).isEqualTo(IntStream.range(0, 100).boxed().toList());
@@ -38,10 +36,9 @@ class ParallelTest {
     Parallel.Source<Integer> source =
         tasks -> {
           try {
-            tasks.accept(
-                () -> {
-                  throw new DataException("first");
-                });
+            tasks.accept(() -> {
+              throw new DataException("first");
+            });
           } catch (DataException seen) {
             throw new DataException("wrapped", seen);
           }

@@ -74,15 +74,14 @@ public final class EmbeddingFit {
       DataSchema schema, DataSet sample, int[] rowsOfFeatures, long rows, boolean splitsWideBins) {
     requireColumns(schema, sample);
     return TableHistograms.parts(schema).stream()
-        .map(
-            part ->
-                part.categories() > 0
-                    ? categorical(
-                        part.feature(),
-                        Arrays.copyOfRange(
-                            rowsOfFeatures, part.feature(), part.feature() + part.categories()),
-                        rows)
-                    : numeric(part.feature(), sortedValues(sample, part.feature()), splitsWideBins))
+        .map(part ->
+            part.categories() > 0
+                ? categorical(
+                    part.feature(),
+                    Arrays.copyOfRange(
+                        rowsOfFeatures, part.feature(), part.feature() + part.categories()),
+                    rows)
+                : numeric(part.feature(), sortedValues(sample, part.feature()), splitsWideBins))
         .toList();
   }
 

@@ -23,14 +23,13 @@ public final class NoiseSource {
     SecureRandom random = new SecureRandom();
     byte[] bytes = new byte[BUFFER_BYTES];
     ByteBuffer buffer = ByteBuffer.wrap(bytes).position(BUFFER_BYTES);
-    return new NoiseSource(
-        () -> {
-          if (!buffer.hasRemaining()) {
-            random.nextBytes(bytes);
-            buffer.clear();
-          }
-          return buffer.getLong();
-        });
+    return new NoiseSource(() -> {
+      if (!buffer.hasRemaining()) {
+        random.nextBytes(bytes);
+        buffer.clear();
+      }
+      return buffer.getLong();
+    });
   }
 
   /** Returns a source for simulations. Whoever knows the seed can subtract this noise. */

@@ -168,18 +168,17 @@ public final class PrivacyLedger {
   /** Appends the entry that {@code next} derives from the earlier ones, if the budget allows. */
   private Optional<Entry> append(Function<List<Entry>, Entry> next, Optional<PrivacyBudget> total) {
     AtomicReference<Entry> appended = new AtomicReference<>();
-    store.append(
-        lines -> {
-          List<Entry> entries = parse(lines);
-          Entry entry = next.apply(entries);
-          if (entry.steps() == 0
-              || (total.isPresent()
-                  && !accountant(entries).plus(entry.mechanism()).isWithin(total.get()))) {
-            return Optional.empty();
-          }
-          appended.set(entry);
-          return Optional.of(JSON.valueToTree(entry).toString());
-        });
+    store.append(lines -> {
+      List<Entry> entries = parse(lines);
+      Entry entry = next.apply(entries);
+      if (entry.steps() == 0
+          || (total.isPresent()
+              && !accountant(entries).plus(entry.mechanism()).isWithin(total.get()))) {
+        return Optional.empty();
+      }
+      appended.set(entry);
+      return Optional.of(JSON.valueToTree(entry).toString());
+    });
     return Optional.ofNullable(appended.get());
   }
 

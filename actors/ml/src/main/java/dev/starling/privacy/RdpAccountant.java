@@ -136,11 +136,10 @@ public final class RdpAccountant {
     double noise =
         EMPTY
             .leastNoise(budget, samplingRate, steps)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "no noise is enough for %d steps at epsilon = %s and delta = %s: raise one of the two"
-                            .formatted(steps, budget.epsilon(), budget.delta())));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "no noise is enough for %d steps at epsilon = %s and delta = %s: raise one of the two"
+                        .formatted(steps, budget.epsilon(), budget.delta())));
     return new SampledGaussian(samplingRate, noise, steps);
   }
 }

@@ -186,15 +186,14 @@ record ModelDocument(
       double[] all = new double[count];
       Arrays.fill(all, 1);
       present("divisors", divisors)
-          .forEach(
-              (index, divisor) -> {
-                boolean isValid = present("divisors", divisor) > 0 && Double.isFinite(divisor);
-                if (index < first || index - first >= count || !isValid) {
-                  throw new IllegalArgumentException(
-                      "damaged: 'divisors' has %s for feature %d".formatted(divisor, index));
-                }
-                all[index - first] = divisor;
-              });
+          .forEach((index, divisor) -> {
+            boolean isValid = present("divisors", divisor) > 0 && Double.isFinite(divisor);
+            if (index < first || index - first >= count || !isValid) {
+              throw new IllegalArgumentException(
+                  "damaged: 'divisors' has %s for feature %d".formatted(divisor, index));
+            }
+            all[index - first] = divisor;
+          });
       return NumberedColumns.of(first, count).dividedBy(all);
     }
   }

@@ -92,14 +92,10 @@ class ModelJsonTest {
     List<String> pains = List.of("none", "dull", "sharp");
     List<String> rows =
         IntStream.rangeClosed(0, 200)
-            .mapToObj(
-                row ->
-                    row == 0
-                        ? "age,pain,disease"
-                        : (30 + row % 41)
-                            + ","
-                            + pains.get(row % 3)
-                            + (row % 2 == 0 ? ",no" : ",yes"))
+            .mapToObj(row ->
+                row == 0
+                    ? "age,pain,disease"
+                    : (30 + row % 41) + "," + pains.get(row % 3) + (row % 2 == 0 ? ",no" : ",yes"))
             .toList();
     DataSchema fitted =
         DataSources.open(Files.write(folder.resolve("t.csv"), rows).toString(), 38).schema();

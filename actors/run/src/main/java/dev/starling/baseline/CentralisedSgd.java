@@ -33,9 +33,8 @@ public record CentralisedSgd(RunAssembly assembly, double seconds) {
           workspace.evaluate(learner.parameters(), assembly.data().validation()),
           Fingerprint.of(learner.parameters()),
           IntStream.range(0, assembly.partitions().clientNames().size())
-              .mapToObj(
-                  client ->
-                      ClientScore.of(workspace, learner.parameters(), assembly.data(), client))
+              .mapToObj(client ->
+                  ClientScore.of(workspace, learner.parameters(), assembly.data(), client))
               .toList());
     }
   }

@@ -91,11 +91,10 @@ public final class AlgorithmKeys {
       throw new RunConfigException(e.getMessage(), e);
     }
     List<String> names = AlgorithmRegistry.names();
-    return found.orElseThrow(
-        () ->
-            new RunConfigException(
-                "there is no algorithm '%s'%s; choose %s, or class:NAME or python:FILE.py:CLASS for your own"
-                    .formatted(name, NearestName.question(name, names), String.join(", ", names))));
+    return found.orElseThrow(() ->
+        new RunConfigException(
+            "there is no algorithm '%s'%s; choose %s, or class:NAME or python:FILE.py:CLASS for your own"
+                .formatted(name, NearestName.question(name, names), String.join(", ", names))));
   }
 
   private void check(String key, String text, String place) {

@@ -85,13 +85,12 @@ final class LengthRules {
     double replicas = (double) in.get(LEARNERS) / in.get(STAGES);
     return in.data()
         .trainingRows()
-        .map(
-            rows -> {
-              double rowsPerUpdate = Math.min(rows, replicas * in.get(BATCH)) * in.get(TAU);
-              return Choice.of(
-                  (long) Math.ceil(epochs * rows / rowsPerUpdate),
-                  String.format(
-                      Locale.ROOT, "%s epochs of %,d training rows", Setting.format(epochs), rows));
-            });
+        .map(rows -> {
+          double rowsPerUpdate = Math.min(rows, replicas * in.get(BATCH)) * in.get(TAU);
+          return Choice.of(
+              (long) Math.ceil(epochs * rows / rowsPerUpdate),
+              String.format(
+                  Locale.ROOT, "%s epochs of %,d training rows", Setting.format(epochs), rows));
+        });
   }
 }

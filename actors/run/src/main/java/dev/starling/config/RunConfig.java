@@ -118,26 +118,21 @@ public final class RunConfig {
     List<DerivedValue> recorded = new ArrayList<>();
     stored
         .entrySet()
-        .forEach(
-            entry ->
-                entry
-                    .getValue()
-                    .origin()
-                    .comments()
-                    .forEach(
-                        comment ->
-                            DerivedValue.ofComment(
-                                    entry.getKey(),
-                                    entry.getValue().unwrapped().toString(),
-                                    comment)
-                                .ifPresent(recorded::add)));
+        .forEach(entry ->
+            entry
+                .getValue()
+                .origin()
+                .comments()
+                .forEach(comment ->
+                    DerivedValue.ofComment(
+                            entry.getKey(), entry.getValue().unwrapped().toString(), comment)
+                        .ifPresent(recorded::add)));
     List<Config> layers =
         List.of(
             download
                 .sourceOfCopy(List.of(stored))
-                .map(
-                    source ->
-                        stored.withValue(Keys.SOURCE.name(), ConfigValueFactory.fromAnyRef(source)))
+                .map(source ->
+                    stored.withValue(Keys.SOURCE.name(), ConfigValueFactory.fromAnyRef(source)))
                 .orElse(stored));
     return new RunConfig(layers, new Resolver(layers, Optional.empty()), recorded);
   }
@@ -197,10 +192,8 @@ public final class RunConfig {
                     ControlRules.OFF,
                     "no controller holds the staleness target between machines",
                     true))
-            .filter(
-                off ->
-                    settings.get(Keys.CONTROL).equals(off.value())
-                        && !derived.containsKey(off.key()));
+            .filter(off ->
+                settings.get(Keys.CONTROL).equals(off.value()) && !derived.containsKey(off.key()));
     return Stream.concat(derived().stream().filter(DerivedValue::isAnnounced), switchedOff)
         .toList();
   }

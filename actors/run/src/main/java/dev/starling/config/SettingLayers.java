@@ -188,9 +188,8 @@ final class SettingLayers {
     List<Map.Entry<String, ConfigValue>> entries =
         tree.entrySet().stream()
             .sorted(
-                Comparator.comparingInt(
-                        (Map.Entry<String, ConfigValue> entry) ->
-                            entry.getValue().origin().lineNumber())
+                Comparator.comparingInt((Map.Entry<String, ConfigValue> entry) ->
+                        entry.getValue().origin().lineNumber())
                     .thenComparing(Map.Entry::getKey))
             .toList();
     for (Map.Entry<String, ConfigValue> entry : entries) {

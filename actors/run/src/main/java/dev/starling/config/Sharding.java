@@ -79,17 +79,15 @@ public final class Sharding {
     Map<Key<?>, String> keys =
         Optional.of(from)
             .filter(any -> !given.isDefault(Keys.FROM))
-            .flatMap(
-                model ->
-                    StoredSplit.read(
-                        RunDirectory.at(Files.isDirectory(model) ? model : model.getParent())))
+            .flatMap(model ->
+                StoredSplit.read(
+                    RunDirectory.at(Files.isDirectory(model) ? model : model.getParent())))
             .filter(split -> split.shards().isPresent())
             .map(StoredSplit::keys)
             .orElseGet(() -> Map.of(Keys.HOLDOUT_BY, table.detectHoldOutColumn().orElse("")));
     return keys.keySet().stream()
-        .filter(
-            key ->
-                !keys.get(key).isEmpty() && List.of("", Key.AUTO).contains(given.text(key.name())))
+        .filter(key ->
+            !keys.get(key).isEmpty() && List.of("", Key.AUTO).contains(given.text(key.name())))
         .map(key -> key.name() + "=" + keys.get(key))
         .toList();
   }

@@ -26,14 +26,13 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
    */
   public MetricsRow {
     Map<MetricsColumn, Number> known = new EnumMap<>(MetricsColumn.class);
-    cells.forEach(
-        (column, value) -> {
-          if (value != null && column.kind() == MetricsColumn.Kind.WHOLE) {
-            known.put(column, value.longValue());
-          } else if (value != null && Double.isFinite(value.doubleValue())) {
-            known.put(column, value.doubleValue());
-          }
-        });
+    cells.forEach((column, value) -> {
+      if (value != null && column.kind() == MetricsColumn.Kind.WHOLE) {
+        known.put(column, value.longValue());
+      } else if (value != null && Double.isFinite(value.doubleValue())) {
+        known.put(column, value.doubleValue());
+      }
+    });
     cells = Collections.unmodifiableMap(known);
     double seconds = required(cells, MetricsColumn.SECONDS);
     if (seconds < 0) {

@@ -105,12 +105,11 @@ public final class SettlingAnalysis {
           .merge(words(event), 1, Integer::sum);
     }
     Map<Double, String> events = new TreeMap<>();
-    counts.forEach(
-        (time, kinds) -> {
-          List<String> parts = new ArrayList<>();
-          kinds.forEach((words, count) -> parts.add(count + " " + words));
-          events.put(time, String.join(", ", parts));
-        });
+    counts.forEach((time, kinds) -> {
+      List<String> parts = new ArrayList<>();
+      kinds.forEach((words, count) -> parts.add(count + " " + words));
+      events.put(time, String.join(", ", parts));
+    });
     return events;
   }
 

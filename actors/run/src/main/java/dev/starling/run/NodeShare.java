@@ -224,15 +224,14 @@ record NodeShare(
   private static DataSet own(RunDescription run, NodeData node, HeldOutData heldOut) {
     Path folder =
         node.folder()
-            .orElseThrow(
-                () ->
-                    ShareableText.attach(
-                        new DataException(
-                            "node "
-                                + node.node()
-                                + " has no data of its own, which data.placement = local asks for:"
-                                + " start it with --data DIR"),
-                        "it has no data of its own, which data.placement = local asks for: start it with --data DIR"));
+            .orElseThrow(() ->
+                ShareableText.attach(
+                    new DataException(
+                        "node "
+                            + node.node()
+                            + " has no data of its own, which data.placement = local asks for:"
+                            + " start it with --data DIR"),
+                    "it has no data of its own, which data.placement = local asks for: start it with --data DIR"));
     try {
       return RunInput.OWN_DATA.open(run, () -> OwnData.read(folder, heldOut));
     } catch (DataException fault) {

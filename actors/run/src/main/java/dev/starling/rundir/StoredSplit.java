@@ -145,14 +145,9 @@ public final class StoredSplit {
     TablePlan shards =
         stored
             .flatMap(StoredSplit::shards)
-            .map(
-                counts ->
-                    TablePlan.restore(
-                        run.data().here(),
-                        run.dataSeed(),
-                        model.data(),
-                        !run.from().isEmpty(),
-                        counts))
+            .map(counts ->
+                TablePlan.restore(
+                    run.data().here(), run.dataSeed(), model.data(), !run.from().isEmpty(), counts))
             .orElse(TablePlan.NONE);
     return run.withData(
         run.data()

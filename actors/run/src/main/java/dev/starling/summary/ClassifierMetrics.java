@@ -45,11 +45,8 @@ public record ClassifierMetrics(
   static ClassifierMetrics of(List<String> names, ScoreAccumulator scores, String positive) {
     int[] scored =
         IntStream.range(0, names.size())
-            .filter(
-                label ->
-                    positive == null
-                        ? scores.support(label) > 0
-                        : names.get(label).equals(positive))
+            .filter(label ->
+                positive == null ? scores.support(label) > 0 : names.get(label).equals(positive))
             .toArray();
     double rocAuc = 0;
     double prAuc = 0;

@@ -171,16 +171,15 @@ class BaselineRunnerTest {
     IllegalStateException fault = new IllegalStateException("the screen is gone");
 
     assertThatExceptionOfType(BaselineException.class)
-        .isThrownBy(
-            () ->
-                BaselineRunner.run(
-                    assembly,
-                    SampleRuns.each(assembly, 30),
-                    0,
-                    3,
-                    share -> {
-                      throw fault;
-                    }))
+        .isThrownBy(() ->
+            BaselineRunner.run(
+                assembly,
+                SampleRuns.each(assembly, 30),
+                0,
+                3,
+                share -> {
+                  throw fault;
+                }))
         .withCause(fault);
   }
 
@@ -191,12 +190,10 @@ class BaselineRunnerTest {
     Thread caller = Thread.currentThread();
 
     assertThatExceptionOfType(InterruptedException.class)
-        .isThrownBy(
-            () -> {
-              caller.interrupt();
-              BaselineRunner.run(
-                  assembly, SampleRuns.each(assembly, 100_000_000), 0, 2, share -> {});
-            });
+        .isThrownBy(() -> {
+          caller.interrupt();
+          BaselineRunner.run(assembly, SampleRuns.each(assembly, 100_000_000), 0, 2, share -> {});
+        });
     assertThat(ParameterVector.liveBytes()).isEqualTo(before);
   }
 

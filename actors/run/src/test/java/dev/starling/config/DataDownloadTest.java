@@ -15,11 +15,10 @@ class DataDownloadTest {
   @TempDir private Path folder;
   private final List<Path> asked = new ArrayList<>();
   private final DataDownload download =
-      new DataDownload(
-          paths -> {
-            asked.addAll(paths);
-            return Optional.of(folder);
-          });
+      new DataDownload(paths -> {
+        asked.addAll(paths);
+        return Optional.of(folder);
+      });
 
   @Test
   void shouldFetchAMissingTableWithItsTestSetAndKeepItsOptions() {

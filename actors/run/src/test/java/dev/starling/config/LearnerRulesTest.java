@@ -82,10 +82,9 @@ class LearnerRulesTest {
   void shouldNotAskForTheHardwareOfOtherRuns(String key) {
     RunConfig config =
         load(key)
-            .on(
-                () -> {
-                  throw new AssertionError("asked for the hardware");
-                });
+            .on(() -> {
+              throw new AssertionError("asked for the hardware");
+            });
 
     assertThat(config.describe().learners()).isEqualTo(16);
   }

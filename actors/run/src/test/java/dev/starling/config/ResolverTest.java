@@ -386,9 +386,8 @@ class ResolverTest {
     Map<String, String> values = new TreeMap<>();
     stored
         .entrySet()
-        .forEach(
-            entry ->
-                values.put(entry.getKey(), entry.getValue().render(ConfigRenderOptions.concise())));
+        .forEach(entry ->
+            values.put(entry.getKey(), entry.getValue().render(ConfigRenderOptions.concise())));
     return values;
   }
 

@@ -289,15 +289,14 @@ class RunConfigTest {
   void shouldDocumentEveryKey() {
     assertThat(Keys.all())
         .hasSizeGreaterThan(60)
-        .allSatisfy(
-            key -> {
-              assertThat(key.summary()).as(key.name()).endsWith(".");
-              assertThat(key.description())
-                  .as(key.name())
-                  .hasSizeGreaterThanOrEqualTo(20)
-                  .endsWith(".")
-                  .doesNotContain("\n");
-            });
+        .allSatisfy(key -> {
+          assertThat(key.summary()).as(key.name()).endsWith(".");
+          assertThat(key.description())
+              .as(key.name())
+              .hasSizeGreaterThanOrEqualTo(20)
+              .endsWith(".")
+              .doesNotContain("\n");
+        });
   }
 
   @Test

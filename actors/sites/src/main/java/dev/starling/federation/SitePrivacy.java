@@ -182,10 +182,8 @@ public final class SitePrivacy {
     double noise =
         counted
             .leastNoise(ofRun, samplingRate, steps)
-            .orElseThrow(
-                () ->
-                    new RefusedException(
-                        PolicyRule.PRIVACY_BUDGET, "no noise fits the run's budget"));
+            .orElseThrow(() ->
+                new RefusedException(PolicyRule.PRIVACY_BUDGET, "no noise fits the run's budget"));
     if (total.isPresent()) {
       OptionalDouble needed = ledger.spent().leastNoise(total.get(), samplingRate, steps);
       if (needed.isEmpty() || needed.getAsDouble() > MAX_EXTRA_NOISE * noise) {

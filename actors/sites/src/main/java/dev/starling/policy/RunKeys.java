@@ -81,16 +81,15 @@ public final class RunKeys {
   public static Map<String, String> admit(Map<String, String> keys) {
     Map<String, String> admitted = new TreeMap<>();
     new TreeMap<>(keys)
-        .forEach(
-            (key, typed) -> {
-              String value = typed.strip();
-              if (ALLOWED.contains(key)) {
-                requireSafe(key, value);
-                admitted.put(key, value);
-              } else if (!isOfSubmitter(key) && !isDefault(key, value)) {
-                throw refused("a run may not set " + quote(key) + " at a site");
-              }
-            });
+        .forEach((key, typed) -> {
+          String value = typed.strip();
+          if (ALLOWED.contains(key)) {
+            requireSafe(key, value);
+            admitted.put(key, value);
+          } else if (!isOfSubmitter(key) && !isDefault(key, value)) {
+            throw refused("a run may not set " + quote(key) + " at a site");
+          }
+        });
     return admitted;
   }
 

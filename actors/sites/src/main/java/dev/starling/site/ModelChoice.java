@@ -48,26 +48,21 @@ public final class ModelChoice {
       Map<String, List<Participation>> views,
       Set<String> founders) {
     outsiders = outsiders(views, founders);
-    outcomes.forEach(
-        (site, outcome) -> {
-          if (!outsiders.contains(site)) {
-            defect(site, outcome)
-                .ifPresentOrElse(text -> invalid.put(site, text), () -> valid.put(site, outcome));
-          }
-        });
+    outcomes.forEach((site, outcome) -> {
+      if (!outsiders.contains(site)) {
+        defect(site, outcome)
+            .ifPresentOrElse(text -> invalid.put(site, text), () -> valid.put(site, outcome));
+      }
+    });
     Map<List<String>, List<String>> byModel = new LinkedHashMap<>();
-    valid.forEach(
-        (site, outcome) -> {
-          if (outcome.mean().isReleased()) {
-            List<String> key =
-                List.of(
-                    outcome.mean().sha256(),
-                    outcome.model(),
-                    outcome.schema(),
-                    outcome.embeddings());
-            byModel.computeIfAbsent(key, any -> new ArrayList<>()).add(site);
-          }
-        });
+    valid.forEach((site, outcome) -> {
+      if (outcome.mean().isReleased()) {
+        List<String> key =
+            List.of(
+                outcome.mean().sha256(), outcome.model(), outcome.schema(), outcome.embeddings());
+        byModel.computeIfAbsent(key, any -> new ArrayList<>()).add(site);
+      }
+    });
     holdersByModel = List.copyOf(byModel.values());
     holders =
         holdersByModel.stream()
@@ -169,21 +164,18 @@ public final class ModelChoice {
   /** Returns one line for each answer that was passed over, and for an unconfirmed model. */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
-    outsiders.forEach(
-        site ->
-            warnings.add("site " + site + " took no part in the run, so its answer is ignored"));
+    outsiders.forEach(site ->
+        warnings.add("site " + site + " took no part in the run, so its answer is ignored"));
     chosen()
-        .ifPresent(
-            outcome ->
-                valid.keySet().stream()
-                    .filter(site -> !holders.contains(site))
-                    .forEach(
-                        site ->
-                            warnings.add(
-                                "site "
-                                    + site
-                                    + ": "
-                                    + difference(valid.get(site).mean(), outcome.mean()))));
+        .ifPresent(outcome ->
+            valid.keySet().stream()
+                .filter(site -> !holders.contains(site))
+                .forEach(site ->
+                    warnings.add(
+                        "site "
+                            + site
+                            + ": "
+                            + difference(valid.get(site).mean(), outcome.mean()))));
     if (holders.size() == 1) {
       warnings.add(
           "the model is unconfirmed: only site %s has sent it; fetch it again when another site of the run can"

@@ -33,14 +33,13 @@ final class RecordFiles {
    */
   static <T> Optional<T> read(SiteDisk disk, String file, Class<T> type) {
     return disk.read(file)
-        .map(
-            json -> {
-              int format = parse(file, json, Version.class).format();
-              if (format != 0 && format != FORMAT) {
-                throw UnusableFileException.ofFormat(file, format, FORMAT);
-              }
-              return parse(file, json, type);
-            });
+        .map(json -> {
+          int format = parse(file, json, Version.class).format();
+          if (format != 0 && format != FORMAT) {
+            throw UnusableFileException.ofFormat(file, format, FORMAT);
+          }
+          return parse(file, json, type);
+        });
   }
 
   private static <T> T parse(String file, byte[] json, Class<T> type) {

@@ -61,18 +61,16 @@ public interface SiteDisk {
   default String dataHash() {
     SiteTables tables = tables();
     return Stream.concat(Stream.of(tables.trainFile()), tables.testFile().stream())
-        .flatMap(
-            table ->
-                Stream.concat(
-                        Stream.of(table),
-                        PartFolder.of(table).parts().stream().map(PartFolder.Part::path))
-                    .filter(Files::isRegularFile)
-                    .map(
-                        file ->
-                            Digests.sha256(file)
-                                + "  "
-                                + table.getFileName().resolve(table.relativize(file))
-                                + "\n"))
+        .flatMap(table ->
+            Stream.concat(
+                    Stream.of(table),
+                    PartFolder.of(table).parts().stream().map(PartFolder.Part::path))
+                .filter(Files::isRegularFile)
+                .map(file ->
+                    Digests.sha256(file)
+                        + "  "
+                        + table.getFileName().resolve(table.relativize(file))
+                        + "\n"))
         .collect(Collectors.joining());
   }
 }

@@ -610,14 +610,13 @@ final class SiteRun implements AutoCloseable {
     peers.all().stream()
         .filter(RunPeer::isHeard)
         .forEach(peer -> states.put(peer.name, peer.state()));
-    states.replaceAll(
-        (name, state) ->
-            state
-                .with()
-                .validation(SiteState.Validation.NONE)
-                .marks(List.of())
-                .fault(new SiteFault(state.fault().kind(), ""))
-                .build());
+    states.replaceAll((name, state) ->
+        state
+            .with()
+            .validation(SiteState.Validation.NONE)
+            .marks(List.of())
+            .fault(new SiteFault(state.fault().kind(), ""))
+            .build());
     return new Answer.Status(id(), run.gossip().stalenessTarget(), states, List.of(), List.of());
   }
 

@@ -94,12 +94,11 @@ final class SiteSlices implements AutoCloseable {
     Map<String, Integer> slots = new HashMap<>(Map.of(site.name(), peers.ownSlot()));
     peers.all().forEach(peer -> slots.put(peer.name, peer.slot));
     Map<String, Long> versions = new TreeMap<>();
-    slots.forEach(
-        (name, slot) -> {
-          if (origins.columnOf(slot) >= 0) {
-            versions.put(name, versionOfColumn.applyAsLong(origins.columnOf(slot)));
-          }
-        });
+    slots.forEach((name, slot) -> {
+      if (origins.columnOf(slot) >= 0) {
+        versions.put(name, versionOfColumn.applyAsLong(origins.columnOf(slot)));
+      }
+    });
     return versions;
   }
 
@@ -107,16 +106,15 @@ final class SiteSlices implements AutoCloseable {
   long[] columns(RunMessage.Push push) {
     long[] columns = new long[origins.count()];
     push.versions()
-        .forEach(
-            (name, version) -> {
-              int slot =
-                  name.equals(site.name())
-                      ? peers.ownSlot()
-                      : peers.find(name).map(peer -> peer.slot).orElse(-1);
-              if (slot >= 0 && origins.columnOf(slot) >= 0) {
-                columns[origins.columnOf(slot)] = version;
-              }
-            });
+        .forEach((name, version) -> {
+          int slot =
+              name.equals(site.name())
+                  ? peers.ownSlot()
+                  : peers.find(name).map(peer -> peer.slot).orElse(-1);
+          if (slot >= 0 && origins.columnOf(slot) >= 0) {
+            columns[origins.columnOf(slot)] = version;
+          }
+        });
     return columns;
   }
 

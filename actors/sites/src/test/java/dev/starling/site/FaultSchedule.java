@@ -147,14 +147,13 @@ final class FaultSchedule {
   private void aimAt(Predicate<RunMessage> moment) {
     int[] toSkip = {random.nextInt(4)};
     federation.onSend =
-        federation.onSend.andThen(
-            (sender, message) -> {
-              if (moment.test(message) && toSkip[0]-- == 0) {
-                federation.clock.after(
-                    random.nextDouble(2e-9 * federation.latencyNs),
-                    () -> strike(chance(0.7) ? sender : pick(federation.sites())));
-              }
-            });
+        federation.onSend.andThen((sender, message) -> {
+          if (moment.test(message) && toSkip[0]-- == 0) {
+            federation.clock.after(
+                random.nextDouble(2e-9 * federation.latencyNs),
+                () -> strike(chance(0.7) ? sender : pick(federation.sites())));
+          }
+        });
   }
 
   private void strike(VirtualSite site) {

@@ -107,11 +107,10 @@ class LinearConvergenceTest {
     IntFunction<List<String>> ofSite =
         site ->
             IntStream.range(0, ROWS)
-                .mapToObj(
-                    i -> {
-                      double number = random.nextGaussian();
-                      return row(number, i % CATEGORIES, number + (site == 2 ? 10 : 0));
-                    })
+                .mapToObj(i -> {
+                  double number = random.nextGaussian();
+                  return row(number, i % CATEGORIES, number + (site == 2 ? 10 : 0));
+                })
                 .toList();
 
     TestScore score =

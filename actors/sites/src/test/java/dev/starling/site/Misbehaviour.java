@@ -33,9 +33,8 @@ enum Misbehaviour {
                       site.ports(), beat.ticketSha256(), List.of(beat.nonces().get(to)));
               federation.sites().stream()
                   .filter(other -> !other.equals(site))
-                  .forEach(
-                      other ->
-                          proofs.add(new LivenessProof(other.name, own.nonces(), own.signature())));
+                  .forEach(other ->
+                      proofs.add(new LivenessProof(other.name, own.nonces(), own.signature())));
             }
             return List.of(beat.with().state(beat.state().withLinks(99)).proofs(proofs).build());
           });

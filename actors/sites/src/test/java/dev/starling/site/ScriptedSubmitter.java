@@ -204,11 +204,10 @@ final class ScriptedSubmitter {
   private SiteRequest draft(SiteRequest survey, Map<String, Answer.Holdings> holdings) {
     List<List<String>> peers = new ArrayList<>(List.of(selected));
     List<SiteRequest.Participant> sites = new ArrayList<>();
-    holdings.forEach(
-        (site, held) -> {
-          peers.add(held.peers());
-          sites.add(new SiteRequest.Participant(site, site + ":1", held.rows()));
-        });
+    holdings.forEach((site, held) -> {
+      peers.add(held.peers());
+      sites.add(new SiteRequest.Participant(site, site + ":1", held.rows()));
+    });
     AgreedSchema schema = declaresSchema ? SchemaJson.read(MemoryDisk.SCHEMA) : merged(holdings);
     boolean lacksLosses = holdings.values().stream().allMatch(Answer.Holdings::withholdsLosses);
     return survey

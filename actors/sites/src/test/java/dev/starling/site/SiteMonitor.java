@@ -144,10 +144,9 @@ final class SiteMonitor {
   private static boolean hasLosses(SiteState state) {
     return state.validation().rows() > 0
         || state.marks().stream()
-            .anyMatch(
-                marks ->
-                    IntStream.range(0, marks.losses().length)
-                        .anyMatch(mark -> marks.losses()[mark] > 0));
+            .anyMatch(marks ->
+                IntStream.range(0, marks.losses().length)
+                    .anyMatch(mark -> marks.losses()[mark] > 0));
   }
 
   private boolean hasOptedIn() {

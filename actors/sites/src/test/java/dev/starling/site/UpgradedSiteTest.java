@@ -95,12 +95,11 @@ class UpgradedSiteTest {
 
   private static Set<String> pathsOf(Stream<SiteMessage> messages) {
     Set<String> paths = new TreeSet<>();
-    messages.forEach(
-        message ->
-            collectPaths(
-                message.getClass().getSimpleName(),
-                MemoryDisk.parse(new String(SiteCodec.write(message), StandardCharsets.UTF_8)),
-                paths));
+    messages.forEach(message ->
+        collectPaths(
+            message.getClass().getSimpleName(),
+            MemoryDisk.parse(new String(SiteCodec.write(message), StandardCharsets.UTF_8)),
+            paths));
     return paths;
   }
 
@@ -110,12 +109,11 @@ class UpgradedSiteTest {
       node.forEach(element -> collectPaths(path, element, paths));
     }
     node.fieldNames()
-        .forEachRemaining(
-            key -> {
-              // The keys of a map are the names of sites, or settings.
-              boolean isOfMap = key.length() == 1 || key.contains(".");
-              collectPaths(path + "." + (isOfMap ? "*" : key), node.get(key), paths);
-            });
+        .forEachRemaining(key -> {
+          // The keys of a map are the names of sites, or settings.
+          boolean isOfMap = key.length() == 1 || key.contains(".");
+          collectPaths(path + "." + (isOfMap ? "*" : key), node.get(key), paths);
+        });
   }
 
   private Set<String> auditedReleases() {
@@ -129,12 +127,10 @@ class UpgradedSiteTest {
   /** The key {@code validation} is not new, but 0.6 fills it only for early stopping. */
   private boolean hasSentLosses() {
     return sent.stream()
-        .anyMatch(
-            message ->
-                (message instanceof RunMessage.Heartbeat beat
-                        && beat.state().validation().rows() > 0)
-                    || (message instanceof Answer.Running running
-                        && running.state().validation().rows() > 0));
+        .anyMatch(message ->
+            (message instanceof RunMessage.Heartbeat beat && beat.state().validation().rows() > 0)
+                || (message instanceof Answer.Running running
+                    && running.state().validation().rows() > 0));
   }
 
   private void assertNothingNew() {

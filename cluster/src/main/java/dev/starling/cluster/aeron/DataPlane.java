@@ -201,17 +201,16 @@ public final class DataPlane implements AutoCloseable {
 
   /** Runs a ping on a thread of its own, and acts on the result at once. */
   private void ping(Runnable ping) {
-    pingThreads.execute(
-        () -> {
-          try {
-            ping.run();
-            tend();
-          } catch (RuntimeException fault) {
-            if (!closed) {
-              faults.onError(fault);
-            }
-          }
-        });
+    pingThreads.execute(() -> {
+      try {
+        ping.run();
+        tend();
+      } catch (RuntimeException fault) {
+        if (!closed) {
+          faults.onError(fault);
+        }
+      }
+    });
   }
 
   /** Returns the state of the link to each other node whose route is wanted. Never blocks. */

@@ -74,11 +74,10 @@ public final class DriverProcess {
     Thread main = Thread.currentThread();
     Runtime.getRuntime()
         .addShutdownHook(
-            new Thread(
-                () -> {
-                  asked.set(true);
-                  joinUninterrupted(main);
-                }));
+            new Thread(() -> {
+              asked.set(true);
+              joinUninterrupted(main);
+            }));
     process.runUntil(asked);
   }
 
@@ -129,12 +128,11 @@ public final class DriverProcess {
 
   private boolean hasClients() {
     int[] clients = {0};
-    counters.forEach(
-        (counter, type, key, label) -> {
-          if (type == HeartbeatTimestamp.HEARTBEAT_TYPE_ID) {
-            clients[0]++;
-          }
-        });
+    counters.forEach((counter, type, key, label) -> {
+      if (type == HeartbeatTimestamp.HEARTBEAT_TYPE_ID) {
+        clients[0]++;
+      }
+    });
     return clients[0] > 0;
   }
 

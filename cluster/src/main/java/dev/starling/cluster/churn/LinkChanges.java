@@ -39,11 +39,10 @@ public final class LinkChanges {
           "%s silent: no model arrives, although the control port answers"
               .formatted(subject(silent, "is", "are")));
     }
-    healed.forEach(
-        (transport, links) ->
-            lines.add(
-                "%s again, over %s, after %s s of silence in total"
-                    .formatted(subject(links, "works", "work"), transport, longest(links))));
+    healed.forEach((transport, links) ->
+        lines.add(
+            "%s again, over %s, after %s s of silence in total"
+                .formatted(subject(links, "works", "work"), transport, longest(links))));
     return lines;
   }
 

@@ -47,17 +47,16 @@ public record UnlistedLosses(int[] learners, int[] incarnations, long[] handedOv
   public List<LearnerLoss> losses() {
     BitSet graceful = BitSet.valueOf(handedOver);
     return IntStream.range(0, count())
-        .mapToObj(
-            index ->
-                new LearnerLoss(
-                    learners[index],
-                    "",
-                    graceful.get(learners[index]),
-                    incarnations[index],
-                    0,
-                    Double.NaN,
-                    Double.NaN,
-                    Double.NaN))
+        .mapToObj(index ->
+            new LearnerLoss(
+                learners[index],
+                "",
+                graceful.get(learners[index]),
+                incarnations[index],
+                0,
+                Double.NaN,
+                Double.NaN,
+                Double.NaN))
         .toList();
   }
 }

@@ -145,15 +145,13 @@ public final class ClusterClient implements AutoCloseable {
     ILoggerFactory unused = LoggerFactory.getILoggerFactory();
     // Start in parallel: the probe waits, and an actor system takes a second to load its classes.
     CompletableFuture<ActorSystem<Void>> starting =
-        CompletableFuture.supplyAsync(
-            () ->
-                AkkaSettings.start(
-                    Behaviors.empty(),
-                    cluster,
-                    AkkaSettings.forwarded(
-                        AkkaSettings.ofClient(own.boundHost(node), own.port(), overrides),
-                        forwarded),
-                    tls));
+        CompletableFuture.supplyAsync(() ->
+            AkkaSettings.start(
+                Behaviors.empty(),
+                cluster,
+                AkkaSettings.forwarded(
+                    AkkaSettings.ofClient(own.boundHost(node), own.port(), overrides), forwarded),
+                tls));
     HostPort reached;
     try {
       reached = JoinProbe.require(node, tls, PROBE_MILLIS, (int) TIMEOUT.toMillis());
@@ -404,13 +402,12 @@ public final class ClusterClient implements AutoCloseable {
     awaitCoordinator();
     CompletableFuture<RunEvent> answer = new CompletableFuture<>();
     ActorRef<RunEvent> follower =
-        listenerActor(
-            event -> {
-              if (answer.isDone() || !event.isLast()) {
-                listener.accept(event);
-              }
-              answer.complete(event);
-            });
+        listenerActor(event -> {
+          if (answer.isDone() || !event.isLast()) {
+            listener.accept(event);
+          }
+          answer.complete(event);
+        });
     gate.tell(new CoordinatorMessage.Follow(runId, part, follower));
     RunEvent first = awaited(answer.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     if (!first.isLast()) {
@@ -584,14 +581,13 @@ public final class ClusterClient implements AutoCloseable {
     CompletableFuture<A> answer = new CompletableFuture<>();
     for (int asked = 0; asked < MAX_ASKED && !answer.isDone(); asked++) {
       Patterns.askWithReplyTo(node, replyTo -> question.apply(Adapter.<A>toTyped(replyTo)), TIMEOUT)
-          .whenComplete(
-              (reply, fault) -> {
-                if (fault == null) {
-                  answer.complete((A) reply);
-                } else {
-                  answer.completeExceptionally(fault);
-                }
-              });
+          .whenComplete((reply, fault) -> {
+            if (fault == null) {
+              answer.complete((A) reply);
+            } else {
+              answer.completeExceptionally(fault);
+            }
+          });
       await(answer, TIMEOUT.dividedBy(MAX_ASKED));
     }
     if ((!answer.isDone() || answer.isCompletedExceptionally()) && isWorthWaiting()) {

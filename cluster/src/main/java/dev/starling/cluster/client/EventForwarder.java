@@ -25,18 +25,17 @@ public final class EventForwarder {
       Consumer<RunEvent> listener,
       Consumer<ActorRef<CoordinatorMessage>> coordinators,
       Optional<ActorRef<CoordinatorMessage>> receiptTo) {
-    return Behaviors.receive(
-        (context, event) -> {
-          if (event instanceof RunEvent.Contact contact) {
-            coordinators.accept(contact.coordinator());
-            return forwarding(listener, coordinators, Optional.of(contact.coordinator()));
-          }
-          if (event.isLast()) {
-            receiptTo.ifPresent(
-                coordinator -> coordinator.tell(new CoordinatorMessage.Receipt(context.getSelf())));
-          }
-          listener.accept(event);
-          return event.isLast() ? Behaviors.stopped() : Behaviors.same();
-        });
+    return Behaviors.receive((context, event) -> {
+      if (event instanceof RunEvent.Contact contact) {
+        coordinators.accept(contact.coordinator());
+        return forwarding(listener, coordinators, Optional.of(contact.coordinator()));
+      }
+      if (event.isLast()) {
+        receiptTo.ifPresent(
+            coordinator -> coordinator.tell(new CoordinatorMessage.Receipt(context.getSelf())));
+      }
+      listener.accept(event);
+      return event.isLast() ? Behaviors.stopped() : Behaviors.same();
+    });
   }
 }

@@ -37,24 +37,22 @@ public final class NodeGate {
       ActorRef<CoordinatorMessage> coordinator,
       Supplier<ClusterStatus> own,
       Consumer<HostPort> greeted) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.receive(CoordinatorMessage.class)
-                .onMessage(
-                    CoordinatorMessage.GetStatus.class, asked -> ask(coordinator, asked, context))
-                .onMessage(Answered.class, answered -> answer(answered, own))
-                .onMessage(
-                    CoordinatorMessage.Greet.class,
-                    greeting -> {
-                      greeted.accept(HostPort.parse(greeting.from(), 0));
-                      return Behaviors.same();
-                    })
-                .onAnyMessage(
-                    message -> {
-                      coordinator.tell(message);
-                      return Behaviors.same();
-                    })
-                .build());
+    return Behaviors.setup(context ->
+        Behaviors.receive(CoordinatorMessage.class)
+            .onMessage(
+                CoordinatorMessage.GetStatus.class, asked -> ask(coordinator, asked, context))
+            .onMessage(Answered.class, answered -> answer(answered, own))
+            .onMessage(
+                CoordinatorMessage.Greet.class,
+                greeting -> {
+                  greeted.accept(HostPort.parse(greeting.from(), 0));
+                  return Behaviors.same();
+                })
+            .onAnyMessage(message -> {
+              coordinator.tell(message);
+              return Behaviors.same();
+            })
+            .build());
   }
 
   private static Behavior<CoordinatorMessage> ask(

@@ -29,11 +29,10 @@ record RemoteTableReader(ActorSystem<?> system, String address) implements Table
   public Optional<byte[]> execute(TableTask task, int chunk) throws InterruptedException {
     BlockingQueue<TableMessage> answers = new LinkedBlockingQueue<>();
     Behavior<TableMessage> collecting =
-        Behaviors.receiveMessage(
-            answer -> {
-              answers.add(answer);
-              return answer instanceof TableMessage.Result ? Behaviors.stopped() : Behaviors.same();
-            });
+        Behaviors.receiveMessage(answer -> {
+          answers.add(answer);
+          return answer instanceof TableMessage.Result ? Behaviors.stopped() : Behaviors.same();
+        });
     ActorRef<TableMessage> replyTo =
         system.systemActorOf(
             WholeMessages.joined(collecting), "table-" + UUID.randomUUID(), Props.empty());

@@ -37,9 +37,8 @@ public record StoredResults(
     Map<ActorRef<ReporterMessage>, StoredOutcome> copies = new HashMap<>();
     for (ActorRef<ReporterMessage> node : nodes) {
       read(node, StoredOutcome.FILE)
-          .ifPresent(
-              bytes ->
-                  copies.put(node, serialization.deserialize(bytes, StoredOutcome.class).get()));
+          .ifPresent(bytes ->
+              copies.put(node, serialization.deserialize(bytes, StoredOutcome.class).get()));
     }
     // A node that was down while the run was resumed still has an earlier part.
     int part = copies.values().stream().mapToInt(StoredResults::partOf).max().orElse(0);

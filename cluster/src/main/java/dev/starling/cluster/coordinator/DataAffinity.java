@@ -64,13 +64,12 @@ final class DataAffinity {
   Optional<RunNode> home(int learner, Collection<RunNode> all) {
     return placement
         .owner(learner)
-        .flatMap(
-            name ->
-                all.stream()
-                    .filter(node -> node.isAtLeast(RunNode.State.PREPARED))
-                    .filter(node -> !node.isLeaving())
-                    .filter(node -> node.name().equals(name))
-                    .findFirst());
+        .flatMap(name ->
+            all.stream()
+                .filter(node -> node.isAtLeast(RunNode.State.PREPARED))
+                .filter(node -> !node.isLeaving())
+                .filter(node -> node.name().equals(name))
+                .findFirst());
   }
 
   /** Returns whether a learner cannot run now, because the node with its data is absent. */

@@ -166,11 +166,10 @@ final class LearnerMoves {
     run.stageAffinity().place().forEach(line -> run.tell(new RunEvent.Placed(line, atSeconds)));
     IntStream.range(0, run.size())
         .filter(this::mayGetTarget)
-        .forEach(
-            learner ->
-                run.requiredHome(learner)
-                    .filter(node -> isReady(node) && !node.equals(slots.home(learner)))
-                    .ifPresent(node -> move(learner, node)));
+        .forEach(learner ->
+            run.requiredHome(learner)
+                .filter(node -> isReady(node) && !node.equals(slots.home(learner)))
+                .ifPresent(node -> move(learner, node)));
   }
 
   private void planBalance() {
@@ -281,11 +280,9 @@ final class LearnerMoves {
 
   List<NodePlan.Incoming> incoming(RunNode node) {
     return learnersOf(targets, node).stream()
-        .mapToObj(
-            learner ->
-                slots.order(
-                    learner,
-                    Stream.ofNullable(sources.get(learner)).map(RunNode::reporter).toList()))
+        .mapToObj(learner ->
+            slots.order(
+                learner, Stream.ofNullable(sources.get(learner)).map(RunNode::reporter).toList()))
         .toList();
   }
 

@@ -73,10 +73,8 @@ final class PlanPublisher {
     RunBackup backup = run.record(clock.elapsedNs());
     int[] nodeByLearner = run.nodeByLearner();
     run.nodes()
-        .forEach(
-            node ->
-                syncs.send(
-                    node.reporter(), descriptionFor(node), backup, planOf(node, nodeByLearner)));
+        .forEach(node ->
+            syncs.send(node.reporter(), descriptionFor(node), backup, planOf(node, nodeByLearner)));
   }
 
   private List<RunDescription> descriptionFor(RunNode node) {

@@ -144,14 +144,11 @@ final class RunLifecycle {
       return;
     }
     run.add(reporter, coordinator.addresses().of(reporter))
-        .ifPresent(
-            node -> {
-              coordinator
-                  .log()
-                  .info("run {}: node {} takes part", run.id(), coordinator.whois(node));
-              node.arrives(coordinator.membership().nameOf(address), clock.nowSeconds());
-              onChanged();
-            });
+        .ifPresent(node -> {
+          coordinator.log().info("run {}: node {} takes part", run.id(), coordinator.whois(node));
+          node.arrives(coordinator.membership().nameOf(address), clock.nowSeconds());
+          onChanged();
+        });
   }
 
   private void removeNode(RunNode node) {
@@ -534,18 +531,17 @@ final class RunLifecycle {
           .lossOf(back.learner())
           .filter(
               loss -> loss.isHandedOver() && !run.isPinned() && nodesThatLostState.add(loss.node()))
-          .ifPresent(
-              loss -> {
-                String line =
-                    "node "
-                        + loss.node()
-                        + " could not hand over the state of all its learners: learner "
-                        + back.learner()
-                        + " restarts "
-                        + (back.origin() == ModelOrigin.PUSH ? "from a peer's model" : "untrained");
-                coordinator.log().warn("run {}: {}", run.id(), line);
-                run.tell(new RunEvent.Placed(line, clock.nowSeconds()));
-              });
+          .ifPresent(loss -> {
+            String line =
+                "node "
+                    + loss.node()
+                    + " could not hand over the state of all its learners: learner "
+                    + back.learner()
+                    + " restarts "
+                    + (back.origin() == ModelOrigin.PUSH ? "from a peer's model" : "untrained");
+            coordinator.log().warn("run {}: {}", run.id(), line);
+            run.tell(new RunEvent.Placed(line, clock.nowSeconds()));
+          });
     }
   }
 
@@ -584,25 +580,24 @@ final class RunLifecycle {
         .forEach(each -> run.learnerSlots().noteUpdates(each.learner(), each.updates()));
     NodeReport report = reported.report();
     run.node(report.node())
-        .ifPresent(
-            node -> {
-              node.heard(coordinator.clock().nanoTime());
-              if (run.report(node, report) && run.isRunning()) {
-                RunProgress progress = run.progress();
-                if (progress.learners() == 0) {
-                  // All learners are migrating.
-                  return;
-                }
-                run.tell(new RunEvent.Progressed(progress));
-                coordinator
-                    .parts()
-                    .tell(
-                        run.nodes().stream().map(RunNode::reporter).toList(),
-                        new ReporterMessage.CurvePoint(RunPart.of(run.description()), progress),
-                        run.size());
-                run.statistics().endReached(progress).ifPresent(this::end);
-              }
-            });
+        .ifPresent(node -> {
+          node.heard(coordinator.clock().nanoTime());
+          if (run.report(node, report) && run.isRunning()) {
+            RunProgress progress = run.progress();
+            if (progress.learners() == 0) {
+              // All learners are migrating.
+              return;
+            }
+            run.tell(new RunEvent.Progressed(progress));
+            coordinator
+                .parts()
+                .tell(
+                    run.nodes().stream().map(RunNode::reporter).toList(),
+                    new ReporterMessage.CurvePoint(RunPart.of(run.description()), progress),
+                    run.size());
+            run.statistics().endReached(progress).ifPresent(this::end);
+          }
+        });
   }
 
   /** Returns the cause of a run's end before training; {@code by} is empty for its owner. */

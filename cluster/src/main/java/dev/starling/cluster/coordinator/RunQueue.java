@@ -87,10 +87,9 @@ final class RunQueue {
   void stop(String runId, String by) {
     find(runId)
         .filter(run -> !run.isStopped())
-        .map(
-            run ->
-                new QueuedRun(
-                    run.part(), run.owner(), run.client(), true, by.equals(run.owner()) ? "" : by))
+        .map(run ->
+            new QueuedRun(
+                run.part(), run.owner(), run.client(), true, by.equals(run.owner()) ? "" : by))
         .ifPresent(run -> runs.put(run.part(), run));
   }
 

@@ -355,10 +355,8 @@ final class RunState {
     for (RunNode node : nodes.values()) {
       node.latest().filter(isCurrent).stream()
           .flatMap(state -> state.learners().stream())
-          .filter(
-              held ->
-                  held.status() == NodeState.Status.FINISHED
-                      && node.equals(slots.home(held.learner())))
+          .filter(held ->
+              held.status() == NodeState.Status.FINISHED && node.equals(slots.home(held.learner())))
           .forEach(held -> unfinished.clear(held.learner()));
     }
     boolean awaitsLearners =

@@ -62,10 +62,9 @@ final class StageAffinity {
     return run.stageNodes().stream()
         .filter(name -> !names.contains(name))
         .findFirst()
-        .map(
-            name ->
-                "run.stage-nodes names %s, but the nodes are %s"
-                    .formatted(name, String.join(", ", names)))
+        .map(name ->
+            "run.stage-nodes names %s, but the nodes are %s"
+                .formatted(name, String.join(", ", names)))
         .map(cause -> new NodeState.Failure(cause, FaultKind.OTHER))
         .or(() -> firstMisfit().map(cause -> new NodeState.Failure(cause, FaultKind.HEAP)));
   }

@@ -116,17 +116,13 @@ public final class StatusAnswer {
   private static List<ClusterStatus.NodeStatus> lost(
       Membership membership, List<ClusterStatus.NodeStatus> nodes) {
     return membership.lost().stream()
-        .map(
-            address ->
-                new ClusterStatus.NodeStatus(
-                    membership.nameOf(address), address, false, "", 0, List.of()))
-        .filter(
-            gone ->
-                nodes.stream()
-                    .noneMatch(
-                        node ->
-                            node.address().equals(gone.address())
-                                || node.name().equals(gone.name())))
+        .map(address ->
+            new ClusterStatus.NodeStatus(
+                membership.nameOf(address), address, false, "", 0, List.of()))
+        .filter(gone ->
+            nodes.stream()
+                .noneMatch(node ->
+                    node.address().equals(gone.address()) || node.name().equals(gone.name())))
         .sorted(BY_NAME)
         .toList();
   }

@@ -77,11 +77,8 @@ record Takeover(RunState run, RunBackup backup, RunClock clock) {
       displaced.and(missing);
       displaced.stream()
           .filter(run::beginsAtOnce)
-          .forEach(
-              learner ->
-                  run.membershipLog()
-                      .returns()
-                      .onLost(backup.loss(learner, isHandedOver, atSeconds)));
+          .forEach(learner ->
+              run.membershipLog().returns().onLost(backup.loss(learner, isHandedOver, atSeconds)));
       if (!present.contains(address)) {
         run.description()
             .data()

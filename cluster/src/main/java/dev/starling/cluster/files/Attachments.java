@@ -38,16 +38,15 @@ final class Attachments {
   static Map<String, Path> of(RunDescription run) {
     Map<String, Path> files = new TreeMap<>();
     paths(run)
-        .forEach(
-            (kind, path) -> {
-              if (kind.equals(FROM) && Files.exists(path) && !isArchive(path)) {
-                ModelFinder model = ModelFinder.of(path);
-                files.put(FROM + "/model.npy", model.theta());
-                model.description().ifPresent(json -> files.put(FROM + "/model.json", json));
-              } else if (Files.isRegularFile(path)) {
-                files.put(kind + "/" + path.getFileName(), path);
-              }
-            });
+        .forEach((kind, path) -> {
+          if (kind.equals(FROM) && Files.exists(path) && !isArchive(path)) {
+            ModelFinder model = ModelFinder.of(path);
+            files.put(FROM + "/model.npy", model.theta());
+            model.description().ifPresent(json -> files.put(FROM + "/model.json", json));
+          } else if (Files.isRegularFile(path)) {
+            files.put(kind + "/" + path.getFileName(), path);
+          }
+        });
     for (PythonCode code : run.pythonCode()) {
       code.files().stream()
           .filter(Files::isRegularFile)

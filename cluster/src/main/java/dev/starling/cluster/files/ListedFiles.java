@@ -21,13 +21,12 @@ record ListedFiles(List<FileEntry> listing, Map<String, Path> paths) {
   static ListedFiles of(Map<String, Path> paths) {
     return new ListedFiles(
         paths.entrySet().stream()
-            .map(
-                file ->
-                    new FileEntry(
-                        file.getKey(),
-                        file.getValue().toFile().length(),
-                        0,
-                        Digests.sha256(file.getValue())))
+            .map(file ->
+                new FileEntry(
+                    file.getKey(),
+                    file.getValue().toFile().length(),
+                    0,
+                    Digests.sha256(file.getValue())))
             .toList(),
         paths);
   }

@@ -238,13 +238,12 @@ public final class NodeFiles {
     ClusterEvent.CurrentClusterState state = cluster.state();
     return StreamSupport.stream(state.getMembers().spliterator(), false)
         .filter(member -> !member.equals(cluster.selfMember()))
-        .map(
-            member -> {
-              String address = NodeAddress.text(member.address());
-              return state.getUnreachable().contains(member)
-                  ? RemoteFiles.unreachable("node " + address)
-                  : RemoteFiles.at(system, "node " + address, address);
-            })
+        .map(member -> {
+          String address = NodeAddress.text(member.address());
+          return state.getUnreachable().contains(member)
+              ? RemoteFiles.unreachable("node " + address)
+              : RemoteFiles.at(system, "node " + address, address);
+        })
         .toList();
   }
 }

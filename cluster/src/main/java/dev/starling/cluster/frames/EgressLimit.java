@@ -44,10 +44,9 @@ public final class EgressLimit {
   /** Charges the link for a frame that occupies {@code bytes} of the stream. */
   void occupy(long bytes, long nowNs) {
     long takesNs = (long) (bytes * nsPerByte);
-    freeAtNs.updateAndGet(
-        freeNs -> {
-          long fromNs = Math.max(freeNs, nowNs - CREDIT_NS);
-          return fromNs > Long.MAX_VALUE - takesNs ? Long.MAX_VALUE : fromNs + takesNs;
-        });
+    freeAtNs.updateAndGet(freeNs -> {
+      long fromNs = Math.max(freeNs, nowNs - CREDIT_NS);
+      return fromNs > Long.MAX_VALUE - takesNs ? Long.MAX_VALUE : fromNs + takesNs;
+    });
   }
 }

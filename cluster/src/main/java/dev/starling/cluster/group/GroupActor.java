@@ -43,23 +43,21 @@ final class GroupActor {
    * @param faults receives an error that ends the member
    */
   static Behavior<GroupMessage> create(GroupProtocol protocol, Consumer<Throwable> faults) {
-    return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(Signal.TICK, Roster.TICK);
-          return Behaviors.receive(
-              (context, message) -> {
-                try {
-                  protocol.on(message, (address, sent) -> send(context, address, sent));
-                } catch (RuntimeException fault) {
-                  faults.accept(fault);
-                }
-                if (message instanceof Stop stop) {
-                  stop.done().complete(null);
-                  return Behaviors.stopped();
-                }
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.withTimers(timers -> {
+      timers.startTimerWithFixedDelay(Signal.TICK, Roster.TICK);
+      return Behaviors.receive((context, message) -> {
+        try {
+          protocol.on(message, (address, sent) -> send(context, address, sent));
+        } catch (RuntimeException fault) {
+          faults.accept(fault);
+        }
+        if (message instanceof Stop stop) {
+          stop.done().complete(null);
+          return Behaviors.stopped();
+        }
+        return Behaviors.same();
+      });
+    });
   }
 
   /** Sends by path, because a node that restarts at the same address has a new actor. */

@@ -271,11 +271,10 @@ public final class GroupNode implements AutoCloseable {
 
   /** Answers {@code starling status} at the path at which a cluster's node does. */
   private Behavior<Void> guardian() {
-    return Behaviors.setup(
-        context -> {
-          context.spawn(Behaviors.receiveMessage(this::onRequest), NodeGate.NAME);
-          return Behaviors.empty();
-        });
+    return Behaviors.setup(context -> {
+      context.spawn(Behaviors.receiveMessage(this::onRequest), NodeGate.NAME);
+      return Behaviors.empty();
+    });
   }
 
   private Behavior<CoordinatorMessage> onRequest(CoordinatorMessage request) {

@@ -262,12 +262,11 @@ final class GroupProtocol implements HeartbeatPort {
     if (undecided.isEmpty()) {
       return;
     }
-    undecided.forEach(
-        (problem, misfit) -> {
-          if (mustYieldTo(misfit)) {
-            throw new IllegalArgumentException(problem);
-          }
-        });
+    undecided.forEach((problem, misfit) -> {
+      if (mustYieldTo(misfit)) {
+        throw new IllegalArgumentException(problem);
+      }
+    });
     if (hasModel() || roster.view().isSearchOver()) {
       undecided.keySet().forEach(problem -> LOG.warn("Not mixing with a member: {}", problem));
       undecided.clear();

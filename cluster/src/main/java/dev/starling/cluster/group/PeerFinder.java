@@ -101,25 +101,24 @@ final class PeerFinder implements AutoCloseable {
 
   /** Reports the node at {@code address}, which does not answer, if it has another token. */
   void checkToken(String address) {
-    thread.execute(
-        () -> {
-          HostPort node = HostPort.parse(address, 0);
-          try {
-            if (!connected.contains(address)
-                && !strangers.contains(address)
-                && !warned.contains(address)) {
-              JoinProbe.require(node, credential, CONNECT_MILLIS);
-            }
-          } catch (OtherTokenException other) {
-            strangers.add(address);
-            Set<HostPort> listed = new HashSet<>();
-            settings.nodes().forEach(first -> addPorts(first, GroupSettings.MAX_PORTS, listed));
-            out.accept(
-                new GroupActor.Stranger(address, other.claimsSameGroup(), listed.contains(node)));
-          } catch (NodeException mayPass) {
-            // If the silence lasts, diagnose() reports its cause.
-          }
-        });
+    thread.execute(() -> {
+      HostPort node = HostPort.parse(address, 0);
+      try {
+        if (!connected.contains(address)
+            && !strangers.contains(address)
+            && !warned.contains(address)) {
+          JoinProbe.require(node, credential, CONNECT_MILLIS);
+        }
+      } catch (OtherTokenException other) {
+        strangers.add(address);
+        Set<HostPort> listed = new HashSet<>();
+        settings.nodes().forEach(first -> addPorts(first, GroupSettings.MAX_PORTS, listed));
+        out.accept(
+            new GroupActor.Stranger(address, other.claimsSameGroup(), listed.contains(node)));
+      } catch (NodeException mayPass) {
+        // If the silence lasts, diagnose() reports its cause.
+      }
+    });
   }
 
   /** Sets the addresses that need no search now, but will once they are missing from this list. */
@@ -132,29 +131,28 @@ final class PeerFinder implements AutoCloseable {
 
   /** Warns, once, that the open port at {@code address} does not answer, and why. */
   void diagnose(String address) {
-    thread.execute(
-        () -> {
-          HostPort node = HostPort.parse(address, 0);
-          if (!warned.contains(address)
-              && !strangers.contains(address)
-              && !open(List.of(node)).isEmpty()) {
-            try {
-              JoinProbe.require(node, credential, CONNECT_MILLIS);
-              compareBuilds.accept(node, Duration.ofMillis(CONNECT_MILLIS));
-              if (silences.merge(address, 1, Integer::sum) < MAX_SILENCES) {
-                return;
-              }
-              LOG.warn(
-                  "{} accepts connections but does not answer: it may be another program, or be"
-                      + " unable to connect back to {}",
-                  address,
-                  settings.bind().host());
-            } catch (NodeException refused) {
-              LOG.warn("{} cannot join the group: {}", address, refused.getMessage());
-            }
-            warned.add(address);
+    thread.execute(() -> {
+      HostPort node = HostPort.parse(address, 0);
+      if (!warned.contains(address)
+          && !strangers.contains(address)
+          && !open(List.of(node)).isEmpty()) {
+        try {
+          JoinProbe.require(node, credential, CONNECT_MILLIS);
+          compareBuilds.accept(node, Duration.ofMillis(CONNECT_MILLIS));
+          if (silences.merge(address, 1, Integer::sum) < MAX_SILENCES) {
+            return;
           }
-        });
+          LOG.warn(
+              "{} accepts connections but does not answer: it may be another program, or be"
+                  + " unable to connect back to {}",
+              address,
+              settings.bind().host());
+        } catch (NodeException refused) {
+          LOG.warn("{} cannot join the group: {}", address, refused.getMessage());
+        }
+        warned.add(address);
+      }
+    });
   }
 
   /** Returns the open addresses that are neither connected nor strangers. */

@@ -48,19 +48,18 @@ public final class AkkaSettings {
    */
   public static Config forwarded(Config direct, Optional<HostPort> advertised) {
     return advertised
-        .map(
-            outside ->
-                ConfigFactory.parseMap(
-                        Map.of(
-                            HOST,
-                            outside.host(),
-                            PORT,
-                            outside.port(),
-                            BOUND_HOST,
-                            direct.getString(HOST),
-                            BOUND_PORT,
-                            direct.getInt(PORT)))
-                    .withFallback(direct))
+        .map(outside ->
+            ConfigFactory.parseMap(
+                    Map.of(
+                        HOST,
+                        outside.host(),
+                        PORT,
+                        outside.port(),
+                        BOUND_HOST,
+                        direct.getString(HOST),
+                        BOUND_PORT,
+                        direct.getInt(PORT)))
+                .withFallback(direct))
         .orElse(direct);
   }
 

@@ -87,11 +87,10 @@ public final class BuildGreeter extends AbstractActor {
     for (Supplier<String> name : aliases) {
       questions.add(
           CompletableFuture.supplyAsync(() -> first.isDone() ? guess : name.get(), later)
-              .thenCompose(
-                  host ->
-                      host.equals(guess)
-                          ? CompletableFuture.completedFuture(null)
-                          : ask(system, new HostPort(host, node.port()), own, timeout, first)));
+              .thenCompose(host ->
+                  host.equals(guess)
+                      ? CompletableFuture.completedFuture(null)
+                      : ask(system, new HostPort(host, node.port()), own, timeout, first)));
     }
     CompletableFuture.allOf(questions.toArray(CompletableFuture[]::new))
         .whenComplete((nothing, silent) -> first.complete(null));

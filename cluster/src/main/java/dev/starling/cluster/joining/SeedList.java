@@ -68,10 +68,9 @@ public final class SeedList {
    */
   public boolean mayContain(List<HostPort> entries, HostPort self) {
     return entries.stream()
-        .anyMatch(
-            entry ->
-                (entries.size() > 1 && isName(entry) && entry.port() == self.port())
-                    || isSelf(entry, self));
+        .anyMatch(entry ->
+            (entries.size() > 1 && isName(entry) && entry.port() == self.port())
+                || isSelf(entry, self));
   }
 
   /**

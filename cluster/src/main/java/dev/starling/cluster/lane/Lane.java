@@ -186,15 +186,14 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
    */
   public CompletionStage<Boolean> prepare(PreparedRun next) {
     prepared = next;
-    return ask(
-        () -> {
-          admissions.clear();
-          admittingRun = next;
-          if (placedRun != prepared) {
-            closeRun();
-          }
-          return true;
-        });
+    return ask(() -> {
+      admissions.clear();
+      admittingRun = next;
+      if (placedRun != prepared) {
+        closeRun();
+      }
+      return true;
+    });
   }
 
   @Override
@@ -208,10 +207,9 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
     return known
         .assembly()
         .shards()
-        .map(
-            rows ->
-                ask(() -> rows.load(learner, known.loading()))
-                    .thenCompose(loading -> loading.thenApply(loaded -> true)))
+        .map(rows ->
+            ask(() -> rows.load(learner, known.loading()))
+                .thenCompose(loading -> loading.thenApply(loaded -> true)))
         .orElseGet(() -> CompletableFuture.completedFuture(true));
   }
 
@@ -235,22 +233,21 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   /** Removes a learner, its admission and its rows, and returns its state if {@code keepsState}. */
   public CompletionStage<LearnerImage> release(int learner, boolean keepsState) {
     PreparedRun known = prepared;
-    return ask(
-        () -> {
-          admissions.remove(learner);
-          LearnerSlot slot = run == null ? null : run.membership().slotOf(learner);
-          LearnerImage image =
-              slot != null && keepsState ? run.imageOf(slot) : LearnerImage.withoutModel(0);
-          if (slot != null && keepsState && slot.isSaveable()) {
-            // The move may never complete, as when all nodes are stopped.
-            run.checkpoints().saveLast(slot);
-          }
-          if (slot != null) {
-            slot.evict();
-          }
-          known.assembly().shards().ifPresent(rows -> rows.release(learner));
-          return image;
-        });
+    return ask(() -> {
+      admissions.remove(learner);
+      LearnerSlot slot = run == null ? null : run.membership().slotOf(learner);
+      LearnerImage image =
+          slot != null && keepsState ? run.imageOf(slot) : LearnerImage.withoutModel(0);
+      if (slot != null && keepsState && slot.isSaveable()) {
+        // The move may never complete, as when all nodes are stopped.
+        run.checkpoints().saveLast(slot);
+      }
+      if (slot != null) {
+        slot.evict();
+      }
+      known.assembly().shards().ifPresent(rows -> rows.release(learner));
+      return image;
+    });
   }
 
   @Override
@@ -293,13 +290,12 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
 
   /** Starts the clocks of the learners that have a slot now or take one later. */
   public CompletionStage<Boolean> begin() {
-    return ask(
-        () -> {
-          if (run != null) {
-            run.begin();
-          }
-          return true;
-        });
+    return ask(() -> {
+      if (run != null) {
+        run.begin();
+      }
+      return true;
+    });
   }
 
   /**
@@ -307,45 +303,40 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
    * peers to {@code known}.
    */
   public CompletionStage<Boolean> change(List<LearnerChange> changes, BitSet known) {
-    return ask(
-        () -> {
-          if (run != null) {
-            run.change(changes, known);
-          }
-          return true;
-        });
+    return ask(() -> {
+      if (run != null) {
+        run.change(changes, known);
+      }
+      return true;
+    });
   }
 
   /** Stops all clocks; afterwards no θ on this lane changes. */
   public CompletionStage<Boolean> stopClocks() {
-    return ask(
-        () -> {
-          if (run != null) {
-            run.stopClocks();
-          }
-          return true;
-        });
+    return ask(() -> {
+      if (run != null) {
+        run.stopClocks();
+      }
+      return true;
+    });
   }
 
   /** Gives each learner its best model back after the clocks have stopped, one per duty cycle. */
   public CompletionStage<Boolean> restoreBestModels(Runnable onRestored) {
     return ask(() -> run == null ? List.<LearnerSlot>of() : List.copyOf(run.learnerSlots().taken()))
-        .thenCompose(
-            slots -> {
-              CompletionStage<Boolean> all = CompletableFuture.completedFuture(true);
-              for (LearnerSlot slot : slots) {
-                all =
-                    all.thenCompose(
-                        done ->
-                            ask(
-                                () -> {
-                                  slot.restoreBestModel();
-                                  onRestored.run();
-                                  return true;
-                                }));
-              }
-              return all;
-            });
+        .thenCompose(slots -> {
+          CompletionStage<Boolean> all = CompletableFuture.completedFuture(true);
+          for (LearnerSlot slot : slots) {
+            all =
+                all.thenCompose(done ->
+                    ask(() -> {
+                      slot.restoreBestModel();
+                      onRestored.run();
+                      return true;
+                    }));
+          }
+          return all;
+        });
   }
 
   /**
@@ -355,14 +346,13 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
    */
   public CompletionStage<Boolean> saveLast() {
     CompletableFuture<Boolean> answer = new CompletableFuture<>();
-    execute(
-        () -> {
-          if (run == null || !run.checkpoints().isOn()) {
-            answer.complete(true);
-          } else {
-            new LastCheckpoints(this, run, log, clock, answer).run();
-          }
-        });
+    execute(() -> {
+      if (run == null || !run.checkpoints().isOn()) {
+        answer.complete(true);
+      } else {
+        new LastCheckpoints(this, run, log, clock, answer).run();
+      }
+    });
     return answer;
   }
 
@@ -379,14 +369,13 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
 
   /** Returns a snapshot of this lane's statistics. */
   public CompletionStage<LaneSnapshot> snapshot() {
-    return ask(
-        () -> {
-          if (run == null) {
-            return LaneSnapshot.empty(log);
-          }
-          run.checkpoints().noteFailures();
-          return LaneSnapshot.of(run, log);
-        });
+    return ask(() -> {
+      if (run == null) {
+        return LaneSnapshot.empty(log);
+      }
+      run.checkpoints().noteFailures();
+      return LaneSnapshot.of(run, log);
+    });
   }
 
   /**
@@ -405,11 +394,10 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
    * measured.
    */
   public CompletionStage<LinkTable> links() {
-    return ask(
-        () ->
-            placedRun == null || placedRun.grid() == null
-                ? null
-                : placedRun.grid().links(placedRun.links()));
+    return ask(() ->
+        placedRun == null || placedRun.grid() == null
+            ? null
+            : placedRun.grid().links(placedRun.links()));
   }
 
   /**
@@ -418,11 +406,10 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
    * @return null if the learner is not on this lane
    */
   public CompletionStage<float[]> parameters(int learner, int from, int most) {
-    return ask(
-        () -> {
-          LearnerSlot slot = run == null ? null : run.learnerSlots().get(learner);
-          return slot == null ? null : copy(slot.learner().model(), from, most);
-        });
+    return ask(() -> {
+      LearnerSlot slot = run == null ? null : run.learnerSlots().get(learner);
+      return slot == null ? null : copy(slot.learner().model(), from, most);
+    });
   }
 
   private static float[] copy(ParameterVector theta, int from, int most) {
@@ -435,13 +422,12 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
 
   /** Runs {@code action} on each learner of this lane. The action must not modify the learner. */
   public CompletionStage<Boolean> visit(Consumer<Learner> action) {
-    return ask(
-        () -> {
-          if (run != null) {
-            run.learners().forEach(action);
-          }
-          return true;
-        });
+    return ask(() -> {
+      if (run != null) {
+        run.learners().forEach(action);
+      }
+      return true;
+    });
   }
 
   @Override

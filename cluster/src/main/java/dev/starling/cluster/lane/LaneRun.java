@@ -403,10 +403,8 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   /** Records every learner's versions for the row that is due. */
   void recordRow() {
     long index = nextGridIndex++;
-    slots.forEach(
-        slot ->
-            grid.record(
-                slot.learnerId(), index, slot.learner().versions(), slot.isAwaitingModel()));
+    slots.forEach(slot ->
+        grid.record(slot.learnerId(), index, slot.learner().versions(), slot.isAwaitingModel()));
   }
 
   void noteProgress(LearnerSlot slot) {

@@ -77,10 +77,8 @@ public final class FrozenNodeCheck extends AbstractBehavior<FrozenNodeCheck.Comm
    */
   public static Behavior<Command> create(
       NanoClock clock, Function<HostPort, Set<String>> nodesAround) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new FrozenNodeCheck(context, timers, clock, nodesAround)));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> new FrozenNodeCheck(context, timers, clock, nodesAround)));
   }
 
   @Override

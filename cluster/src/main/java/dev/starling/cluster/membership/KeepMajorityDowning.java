@@ -85,9 +85,8 @@ public final class KeepMajorityDowning extends DowningProvider {
 
   private static long missedBy(Reachability known, UniqueAddress node, Set<UniqueAddress> lost) {
     return CollectionConverters.asJava(known.records()).stream()
-        .filter(
-            observation ->
-                observation.subject().equals(node) && !lost.contains(observation.observer()))
+        .filter(observation ->
+            observation.subject().equals(node) && !lost.contains(observation.observer()))
         .filter(observation -> !known.isReachable(observation.observer(), node))
         .count();
   }

@@ -92,10 +92,8 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
    */
   public static Behavior<Command> create(
       Membership membership, Function<HostPort, PortAnswer> tryPort) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new LostNodeRemover(context, timers, membership, tryPort)));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> new LostNodeRemover(context, timers, membership, tryPort)));
   }
 
   /** Returns whether {@code present} of {@code all} nodes are enough to down the dead ones. */

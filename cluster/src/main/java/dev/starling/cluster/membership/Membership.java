@@ -188,36 +188,34 @@ public final class Membership {
 
   /** Returns the actor that keeps this record current and logs one line per membership change. */
   public Behavior<ClusterEvent.ClusterDomainEvent> watcher() {
-    return Behaviors.setup(
-        context -> {
-          Cluster.get(context.getSystem())
-              .subscriptions()
-              .tell(Subscribe.create(context.getSelf(), ClusterEvent.ClusterDomainEvent.class));
-          Address self = Cluster.get(context.getSystem()).selfMember().address();
-          CoordinatedShutdown ending = CoordinatedShutdown.get(context.getSystem());
-          Logger log = context.getLog();
-          return Behaviors.receive(ClusterEvent.ClusterDomainEvent.class)
-              .onMessage(ClusterEvent.MemberJoined.class, event -> same(() -> noteName(event)))
-              .onMessage(ClusterEvent.MemberWeaklyUp.class, event -> same(() -> noteName(event)))
-              .onMessage(ClusterEvent.MemberUp.class, event -> same(() -> onUp(event, self, log)))
-              .onMessage(ClusterEvent.MemberLeft.class, event -> same(() -> onLeaving(event)))
-              .onMessage(
-                  ClusterEvent.UnreachableMember.class,
-                  event -> same(() -> onUnreachable(event, log)))
-              .onMessage(
-                  ClusterEvent.ReachableMember.class, event -> same(() -> onReachable(event, log)))
-              .onMessage(
-                  ClusterEvent.MemberRemoved.class,
-                  event -> {
-                    // A node that shuts down sees all other members removed.
-                    if (ending.getShutdownReason().isEmpty()) {
-                      onRemoved(event, log);
-                    }
-                    return Behaviors.same();
-                  })
-              .onAnyMessage(event -> Behaviors.same())
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      Cluster.get(context.getSystem())
+          .subscriptions()
+          .tell(Subscribe.create(context.getSelf(), ClusterEvent.ClusterDomainEvent.class));
+      Address self = Cluster.get(context.getSystem()).selfMember().address();
+      CoordinatedShutdown ending = CoordinatedShutdown.get(context.getSystem());
+      Logger log = context.getLog();
+      return Behaviors.receive(ClusterEvent.ClusterDomainEvent.class)
+          .onMessage(ClusterEvent.MemberJoined.class, event -> same(() -> noteName(event)))
+          .onMessage(ClusterEvent.MemberWeaklyUp.class, event -> same(() -> noteName(event)))
+          .onMessage(ClusterEvent.MemberUp.class, event -> same(() -> onUp(event, self, log)))
+          .onMessage(ClusterEvent.MemberLeft.class, event -> same(() -> onLeaving(event)))
+          .onMessage(
+              ClusterEvent.UnreachableMember.class, event -> same(() -> onUnreachable(event, log)))
+          .onMessage(
+              ClusterEvent.ReachableMember.class, event -> same(() -> onReachable(event, log)))
+          .onMessage(
+              ClusterEvent.MemberRemoved.class,
+              event -> {
+                // A node that shuts down sees all other members removed.
+                if (ending.getShutdownReason().isEmpty()) {
+                  onRemoved(event, log);
+                }
+                return Behaviors.same();
+              })
+          .onAnyMessage(event -> Behaviors.same())
+          .build();
+    });
   }
 
   private static Behavior<ClusterEvent.ClusterDomainEvent> same(Runnable action) {
@@ -254,10 +252,8 @@ public final class Membership {
    * A node that returns with the same name at another address is the same node, and no longer lost.
    */
   private void dropEarlierAddresses(String name) {
-    others.removeIf(
-        node ->
-            nameOf(node.toString()).equals(name)
-                && absenceOf(node.toString()).removedNs() != NEVER);
+    others.removeIf(node ->
+        nameOf(node.toString()).equals(name) && absenceOf(node.toString()).removedNs() != NEVER);
   }
 
   /** Records the leave early, because the node's work stops before the cluster removes it. */

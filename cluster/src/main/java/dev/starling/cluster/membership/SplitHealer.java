@@ -62,10 +62,8 @@ public final class SplitHealer extends AbstractBehavior<SplitHealer.Command> {
    */
   public static Behavior<Command> create(
       Membership membership, Function<HostPort, Set<String>> nodesAround) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new SplitHealer(context, timers, membership, nodesAround)));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> new SplitHealer(context, timers, membership, nodesAround)));
   }
 
   /** Returns whether the part {@code ours} yields to the disjoint part {@code theirs}. */

@@ -43,9 +43,8 @@ final class MergeRules {
         found
             .oldest()
             .map(List::of)
-            .orElseGet(
-                () ->
-                    found.seeds().stream().filter(seed -> !dns.isSameNode(seed, address)).toList());
+            .orElseGet(() ->
+                found.seeds().stream().filter(seed -> !dns.isSameNode(seed, address)).toList());
     return found.name().equals(formerName)
         && origins.stream()
             .anyMatch(origin -> known.stream().anyMatch(node -> dns.isSameNode(origin, node)));

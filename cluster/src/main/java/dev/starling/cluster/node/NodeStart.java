@@ -178,83 +178,80 @@ final class NodeStart {
   }
 
   private Behavior<Void> guardian() {
-    return Behaviors.setup(
-        context -> {
-          ActorSystem<Void> system = context.getSystem();
-          LearnerShards shards = new LearnerShards(system, lanes);
-          context.spawn(membership.watcher(), "membership");
-          context.spawn(LostNodeRemover.create(membership, PortAnswer::of), "ended-nodes");
-          Cluster cluster = Cluster.get(system);
-          cluster
-              .subscriptions()
-              .tell(Subscribe.create(context.spawn(upListener(), "up"), SelfUp.class));
-          NodeContext parts =
-              new NodeContext(
-                  settings.name(),
-                  transport.route(),
-                  lanes,
-                  shards,
-                  transport.plane(),
-                  directory,
-                  SystemNanoClock.INSTANCE,
-                  new NodeData(settings.name(), settings.data(), opened),
-                  NodeFiles.start(
-                      system,
-                      settings.data(),
-                      settings.sharesData(),
-                      settings.acceptsCode(),
-                      new DataCache(
-                          settings.dataCache(),
-                          settings.cluster() + "-" + settings.name(),
-                          settings.dataCacheBytes())),
-                  new ResultStore(system, settings.results()),
-                  settings.redactsErrors(),
-                  inputLogs,
-                  membership,
-                  () -> cluster.manager().tell(Leave.create(cluster.selfMember().address())),
-                  () -> NodeEnd.endAtOnce(system, CoordinatedShutdown.clusterLeavingReason()));
-          reporter = context.spawn(NodeReporter.create(parts), ReporterMessage.ACTOR);
-          context.spawn(
-              TableReader.create(system, settings.data(), parts.files()), TableMessage.READER);
-          ActorRef<CoordinatorMessage> singleton =
-              ClusterSingleton.get(system)
-                  .init(
-                      SingletonActor.of(
-                          // A restart is safe: the nodes hold all that the coordinator knows of a
-                          // run.
-                          Behaviors.supervise(RunCoordinator.create(membership, parts.clock()))
-                              .onFailure(
-                                  SupervisorStrategy.restart()
-                                      .withLimit(MAX_COORDINATOR_FAULTS, Duration.ofMinutes(1))),
-                          "run-coordinator"));
-          context.spawn(
-              NodeGate.create(
-                  singleton,
-                  () -> StatusAnswer.ofNode(settings.name(), cluster.state(), membership),
-                  membership::hearOf),
-              NodeGate.NAME);
-          OtherParts others = new OtherParts(settings, system, singleton, membership);
-          context.spawn(
-              FrozenNodeCheck.create(SystemNanoClock.INSTANCE, others::membersAround),
-              "standstill");
-          if (settings.standing()) {
-            context.spawn(SplitHealer.create(membership, others::partAround), "reunion");
-          }
-          if (transport.route().hasUdp()) {
-            context.spawn(
-                ProbeResponder.create(transport.route(), transport.aeronDirectory(), parts.clock()),
-                ProbeResponder.NAME);
-          }
-          coordinator.complete(singleton);
-          return Behaviors.empty();
-        });
+    return Behaviors.setup(context -> {
+      ActorSystem<Void> system = context.getSystem();
+      LearnerShards shards = new LearnerShards(system, lanes);
+      context.spawn(membership.watcher(), "membership");
+      context.spawn(LostNodeRemover.create(membership, PortAnswer::of), "ended-nodes");
+      Cluster cluster = Cluster.get(system);
+      cluster
+          .subscriptions()
+          .tell(Subscribe.create(context.spawn(upListener(), "up"), SelfUp.class));
+      NodeContext parts =
+          new NodeContext(
+              settings.name(),
+              transport.route(),
+              lanes,
+              shards,
+              transport.plane(),
+              directory,
+              SystemNanoClock.INSTANCE,
+              new NodeData(settings.name(), settings.data(), opened),
+              NodeFiles.start(
+                  system,
+                  settings.data(),
+                  settings.sharesData(),
+                  settings.acceptsCode(),
+                  new DataCache(
+                      settings.dataCache(),
+                      settings.cluster() + "-" + settings.name(),
+                      settings.dataCacheBytes())),
+              new ResultStore(system, settings.results()),
+              settings.redactsErrors(),
+              inputLogs,
+              membership,
+              () -> cluster.manager().tell(Leave.create(cluster.selfMember().address())),
+              () -> NodeEnd.endAtOnce(system, CoordinatedShutdown.clusterLeavingReason()));
+      reporter = context.spawn(NodeReporter.create(parts), ReporterMessage.ACTOR);
+      context.spawn(
+          TableReader.create(system, settings.data(), parts.files()), TableMessage.READER);
+      ActorRef<CoordinatorMessage> singleton =
+          ClusterSingleton.get(system)
+              .init(
+                  SingletonActor.of(
+                      // A restart is safe: the nodes hold all that the coordinator knows of a
+                      // run.
+                      Behaviors.supervise(RunCoordinator.create(membership, parts.clock()))
+                          .onFailure(
+                              SupervisorStrategy.restart()
+                                  .withLimit(MAX_COORDINATOR_FAULTS, Duration.ofMinutes(1))),
+                      "run-coordinator"));
+      context.spawn(
+          NodeGate.create(
+              singleton,
+              () -> StatusAnswer.ofNode(settings.name(), cluster.state(), membership),
+              membership::hearOf),
+          NodeGate.NAME);
+      OtherParts others = new OtherParts(settings, system, singleton, membership);
+      context.spawn(
+          FrozenNodeCheck.create(SystemNanoClock.INSTANCE, others::membersAround), "standstill");
+      if (settings.standing()) {
+        context.spawn(SplitHealer.create(membership, others::partAround), "reunion");
+      }
+      if (transport.route().hasUdp()) {
+        context.spawn(
+            ProbeResponder.create(transport.route(), transport.aeronDirectory(), parts.clock()),
+            ProbeResponder.NAME);
+      }
+      coordinator.complete(singleton);
+      return Behaviors.empty();
+    });
   }
 
   private Behavior<SelfUp> upListener() {
-    return Behaviors.receiveMessage(
-        event -> {
-          up.complete(event);
-          return Behaviors.stopped();
-        });
+    return Behaviors.receiveMessage(event -> {
+      up.complete(event);
+      return Behaviors.stopped();
+    });
   }
 }

@@ -63,9 +63,8 @@ public final class SlowNodes {
     double perLane = (double) learners / nodes.stream().mapToInt(Node::lanes).sum();
     double each = Math.ceil((double) learners / nodes.size());
     return nodes.stream()
-        .mapToDouble(
-            node ->
-                Math.ceil(isSpread ? perLane : each / node.lanes()) / node.operationsPerSecond())
+        .mapToDouble(node ->
+            Math.ceil(isSpread ? perLane : each / node.lanes()) / node.operationsPerSecond())
         .max()
         .orElse(0);
   }

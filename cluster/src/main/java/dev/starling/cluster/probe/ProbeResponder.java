@@ -63,13 +63,11 @@ public final class ProbeResponder {
    */
   public static Behavior<ProbeMessage> create(
       Route route, String driverDirectory, NanoClock clock) {
-    return Behaviors.setup(
-        context -> {
-          Executor blocking =
-              context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
-          ProbeResponder responder = new ProbeResponder(route, driverDirectory, clock, blocking);
-          return Behaviors.receiveMessage(responder::onMessage);
-        });
+    return Behaviors.setup(context -> {
+      Executor blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+      ProbeResponder responder = new ProbeResponder(route, driverDirectory, clock, blocking);
+      return Behaviors.receiveMessage(responder::onMessage);
+    });
   }
 
   private Behavior<ProbeMessage> onMessage(ProbeMessage message) {

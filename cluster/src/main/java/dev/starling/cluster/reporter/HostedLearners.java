@@ -83,9 +83,8 @@ final class HostedLearners {
             .collect(Collectors.toMap(NodePlan.Incoming::learner, NodePlan.Incoming::incarnation));
     saved
         .keySet()
-        .removeIf(
-            learner ->
-                !outgoing.get(learner) && !(hosted.get(learner) && !stays.containsKey(learner)));
+        .removeIf(learner ->
+            !outgoing.get(learner) && !(hosted.get(learner) && !stays.containsKey(learner)));
     for (Stay stay : List.copyOf(stays.values())) {
       int learner = stay.order.learner();
       Integer wanted = incarnations.get(learner);
@@ -219,9 +218,8 @@ final class HostedLearners {
         && part.incarnation() == stay.order.incarnation()) {
       stay.download
           .add(part)
-          .ifPresent(
-              state ->
-                  start(stay, new LearnerImage(stay.order.updates(), part.hasAllSteps(), state)));
+          .ifPresent(state ->
+              start(stay, new LearnerImage(stay.order.updates(), part.hasAllSteps(), state)));
     }
   }
 

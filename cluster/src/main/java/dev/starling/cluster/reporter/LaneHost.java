@@ -123,10 +123,8 @@ final class LaneHost implements RunHost {
     endReports();
     if (description.data().placement().isUndivided()) {
       tasks.whenDone(
-          load(
-              () ->
-                  node.files()
-                      .open(description, local -> RunAssembly.countOwn(local, node.data()))),
+          load(() ->
+              node.files().open(description, local -> RunAssembly.countOwn(local, node.data()))),
           listener::onCounted);
       return;
     }
@@ -149,11 +147,10 @@ final class LaneHost implements RunHost {
     LoadProgress progress = loading;
     return CompletableFuture.supplyAsync(
         () ->
-            progress.during(
-                () -> {
-                  node.results().awaitFreeLanes();
-                  return reader.get();
-                }),
+            progress.during(() -> {
+              node.results().awaitFreeLanes();
+              return reader.get();
+            }),
         blocking);
   }
 
@@ -234,9 +231,8 @@ final class LaneHost implements RunHost {
   private void reportUnanswered(List<Route> routes) {
     List<Route> silent =
         routes.stream()
-            .filter(
-                route ->
-                    !route.isSameNode(node.route()) && !node.plane().isConnectedTo(List.of(route)))
+            .filter(route ->
+                !route.isSameNode(node.route()) && !node.plane().isConnectedTo(List.of(route)))
             .toList();
     if (silent.isEmpty()) {
       return;
@@ -400,12 +396,11 @@ final class LaneHost implements RunHost {
       String submitter = NodeAddress.text(submission.submitter().path().address());
       prefetching
           .run(() -> node.files().prefetch(next, submitter))
-          .thenAccept(
-              isComplete -> {
-                if (isComplete) {
-                  self.tell(new RunTasks.Task(ready));
-                }
-              });
+          .thenAccept(isComplete -> {
+            if (isComplete) {
+              self.tell(new RunTasks.Task(ready));
+            }
+          });
     }
   }
 
@@ -486,13 +481,12 @@ final class LaneHost implements RunHost {
     // Not as a task of the current run, which the next run would cancel.
     node.laneOf(learner)
         .parameters(learner, read.from(), ModelPart.MAX_PARAMETERS)
-        .thenAccept(
-            values ->
-                read.replyTo()
-                    .tell(
-                        values == null
-                            ? ModelPart.none(learner)
-                            : new ModelPart(learner, read.from(), values)));
+        .thenAccept(values ->
+            read.replyTo()
+                .tell(
+                    values == null
+                        ? ModelPart.none(learner)
+                        : new ModelPart(learner, read.from(), values)));
   }
 
   private void giveUp(Throwable fault) {

@@ -178,11 +178,8 @@ public final class NodeProtocol {
     int index = end instanceof RunEvent.Finished done ? done.result().nodes().indexOf(self) : -1;
     before.stream()
         .filter(queued -> queued.part().equals(outcome.part()) && !queued.owner().isEmpty())
-        .flatMap(
-            queued ->
-                description
-                    .map(known -> new StoredOutcome(known, queued.owner(), end, index))
-                    .stream())
+        .flatMap(queued ->
+            description.map(known -> new StoredOutcome(known, queued.owner(), end, index)).stream())
         .forEach(host::keepResults);
   }
 

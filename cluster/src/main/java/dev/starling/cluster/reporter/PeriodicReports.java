@@ -88,10 +88,9 @@ final class PeriodicReports {
     scoring = false;
     budget.onEvaluated(
         lanes.stream()
-            .mapToLong(
-                lane ->
-                    lane.totals().get(LaneCounter.EVALUATION_NS)
-                        - lane.totals().get(LaneCounter.VALIDATION_NS))
+            .mapToLong(lane ->
+                lane.totals().get(LaneCounter.EVALUATION_NS)
+                    - lane.totals().get(LaneCounter.VALIDATION_NS))
             .max()
             .orElse(0));
     report(lanes);

@@ -123,43 +123,39 @@ public final class ResultStore {
   /** Deletes the folders of the runs that have left the queue without an outcome. */
   void retain(List<RunPart> queue) {
     List<Path> queued = queue.stream().map(part -> folder(part.runId()).root()).toList();
-    submit(
-        () -> {
-          folders().stream()
-              .filter(
-                  folder -> !isFinished(folder) && !queued.contains(folder) && unwritten == null)
-              .forEach(folder -> IoUtil.delete(folder.toFile(), true));
-          // A resumed run replaces the results of its earlier part.
-          for (RunPart part : queue) {
-            finished.keySet().stream()
-                .filter(old -> old.runId().equals(part.runId()) && old.number() < part.number())
-                .forEach(this::delete);
-          }
-        });
+    submit(() -> {
+      folders().stream()
+          .filter(folder -> !isFinished(folder) && !queued.contains(folder) && unwritten == null)
+          .forEach(folder -> IoUtil.delete(folder.toFile(), true));
+      // A resumed run replaces the results of its earlier part.
+      for (RunPart part : queue) {
+        finished.keySet().stream()
+            .filter(old -> old.runId().equals(part.runId()) && old.number() < part.number())
+            .forEach(this::delete);
+      }
+    });
   }
 
   void addFiles(String runId, List<RunFile> files) {
-    submit(
-        () -> {
-          RunDirectory folder = create(runId);
-          files.forEach(file -> folder.write(folder.root().resolve(file.name()), file.bytes()));
-        });
+    submit(() -> {
+      RunDirectory folder = create(runId);
+      files.forEach(file -> folder.write(folder.root().resolve(file.name()), file.bytes()));
+    });
   }
 
   /** Appends to the learning curve, also to one that the node began before a restart. */
   void addRow(RunPart part, MetricsRow row) {
-    submit(
-        () -> {
-          Path file = create(part.runId()).root().resolve(StoredOutcome.curveFile(part.number()));
-          if (curve == null || !curve.file().equals(file)) {
-            closeCurve();
-            curve =
-                Files.exists(file)
-                    ? MetricsCsv.resume(file, Double.POSITIVE_INFINITY)
-                    : MetricsCsv.create(file);
-          }
-          curve.append(row);
-        });
+    submit(() -> {
+      Path file = create(part.runId()).root().resolve(StoredOutcome.curveFile(part.number()));
+      if (curve == null || !curve.file().equals(file)) {
+        closeCurve();
+        curve =
+            Files.exists(file)
+                ? MetricsCsv.resume(file, Double.POSITIVE_INFINITY)
+                : MetricsCsv.create(file);
+      }
+      curve.append(row);
+    });
   }
 
   /**
@@ -174,28 +170,27 @@ public final class ResultStore {
         trained.isEmpty()
             ? CompletableFuture.completedFuture(null)
             : node.onEachLane(lane -> lane.visit(learner -> addModel(runId, learner, models)));
-    submit(
-        () -> {
-          closeCurve();
-          visited.toCompletableFuture().join();
-          try {
-            models.getNow(null);
-            RunDirectory folder = create(runId);
-            trained.ifPresent(run -> addLinks(folder, run));
-            folder.write(folder.root().resolve(StoredOutcome.FILE), bytesOf(outcome));
-            folder.write(folder.root().resolve(BUILD), Build.current().text());
-            if (!isTemporary) {
-              Daemons.create("starling-fsync", () -> force(folder.root())).start();
-            }
-          } catch (IOException | RuntimeException error) {
-            if (trained.isPresent()) {
-              unwritten = new Unwritten(outcome, new CompletableFuture<>());
-              list(outcome);
-            }
-            throw error;
-          }
+    submit(() -> {
+      closeCurve();
+      visited.toCompletableFuture().join();
+      try {
+        models.getNow(null);
+        RunDirectory folder = create(runId);
+        trained.ifPresent(run -> addLinks(folder, run));
+        folder.write(folder.root().resolve(StoredOutcome.FILE), bytesOf(outcome));
+        folder.write(folder.root().resolve(BUILD), Build.current().text());
+        if (!isTemporary) {
+          Daemons.create("starling-fsync", () -> force(folder.root())).start();
+        }
+      } catch (IOException | RuntimeException error) {
+        if (trained.isPresent()) {
+          unwritten = new Unwritten(outcome, new CompletableFuture<>());
           list(outcome);
-        });
+        }
+        throw error;
+      }
+      list(outcome);
+    });
   }
 
   /** May take longer than a client waits for an answer, so it is not for the store's thread. */
@@ -251,13 +246,12 @@ public final class ResultStore {
   /** Deletes a finished run, unless this node has a model that the client lacks. */
   void release(ReporterMessage.Release release) {
     RunDirectory folder = folder(release.part().runId());
-    submit(
-        () -> {
-          if (finished.containsKey(release.part())
-              && release.missing().stream().map(folder::model).noneMatch(Files::exists)) {
-            delete(release.part());
-          }
-        });
+    submit(() -> {
+      if (finished.containsKey(release.part())
+          && release.missing().stream().map(folder::model).noneMatch(Files::exists)) {
+        delete(release.part());
+      }
+    });
   }
 
   private void delete(RunPart part) {
@@ -271,59 +265,55 @@ public final class ResultStore {
 
   void answer(ReporterMessage.ReadModel read) {
     Path file = folder(read.runId()).model(read.learner());
-    submit(
-        () ->
-            read.replyTo()
-                .tell(
-                    Files.exists(file)
-                        ? new ModelPart(
-                            read.learner(),
-                            read.from(),
-                            NpyFile.read(file, read.from(), ModelPart.MAX_PARAMETERS))
-                        : ModelPart.none(read.learner())));
+    submit(() ->
+        read.replyTo()
+            .tell(
+                Files.exists(file)
+                    ? new ModelPart(
+                        read.learner(),
+                        read.from(),
+                        NpyFile.read(file, read.from(), ModelPart.MAX_PARAMETERS))
+                    : ModelPart.none(read.learner())));
   }
 
   void answer(ReporterMessage.ReadLinks read) {
     Path file = linksFile(folder(read.runId()), read.from());
-    submit(
-        () ->
-            read.replyTo()
-                .tell(
-                    Files.exists(file)
-                        ? read(file, LinksRead.class)
-                        : new LinksRead(LinkPart.none(read.from(), 0))));
+    submit(() ->
+        read.replyTo()
+            .tell(
+                Files.exists(file)
+                    ? read(file, LinksRead.class)
+                    : new LinksRead(LinkPart.none(read.from(), 0))));
   }
 
   void answer(ReporterMessage.ReadStored read) {
     Path file = folder(read.runId()).root().resolve(RunFile.requireName(read.name()));
-    submit(
-        () -> {
-          boolean isOutcome = read.name().equals(StoredOutcome.FILE);
-          boolean isInMemory =
-              isOutcome && unwritten != null && unwritten.outcome().run().id().equals(read.runId());
-          // No client could decode the outcome of another build, which is not listed.
-          boolean isListed = runs().stream().anyMatch(run -> run.runId().equals(read.runId()));
-          try (InputStream in =
-              isInMemory
-                  ? new ByteArrayInputStream(bytesOf(unwritten.outcome()))
-                  : Files.exists(file) && (isListed || !isOutcome)
-                      ? Files.newInputStream(file)
-                      : InputStream.nullInputStream()) {
-            in.skipNBytes(read.offset());
-            read.replyTo().tell(new FileChunk(in.readNBytes(ReporterMessage.ReadStored.MAX_BYTES)));
-          }
-        });
+    submit(() -> {
+      boolean isOutcome = read.name().equals(StoredOutcome.FILE);
+      boolean isInMemory =
+          isOutcome && unwritten != null && unwritten.outcome().run().id().equals(read.runId());
+      // No client could decode the outcome of another build, which is not listed.
+      boolean isListed = runs().stream().anyMatch(run -> run.runId().equals(read.runId()));
+      try (InputStream in =
+          isInMemory
+              ? new ByteArrayInputStream(bytesOf(unwritten.outcome()))
+              : Files.exists(file) && (isListed || !isOutcome)
+                  ? Files.newInputStream(file)
+                  : InputStream.nullInputStream()) {
+        in.skipNBytes(read.offset());
+        read.replyTo().tell(new FileChunk(in.readNBytes(ReporterMessage.ReadStored.MAX_BYTES)));
+      }
+    });
   }
 
   private void submit(IORunnable operation) {
-    thread.execute(
-        () -> {
-          try {
-            operation.run();
-          } catch (IOException | RuntimeException error) {
-            LOG.warn("cannot use the store of results in {}: {}", root, ErrorLine.of(error));
-          }
-        });
+    thread.execute(() -> {
+      try {
+        operation.run();
+      } catch (IOException | RuntimeException error) {
+        LOG.warn("cannot use the store of results in {}: {}", root, ErrorLine.of(error));
+      }
+    });
   }
 
   private void close() {

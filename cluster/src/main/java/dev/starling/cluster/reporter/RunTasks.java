@@ -87,12 +87,11 @@ final class RunTasks {
   }
 
   private Task taskOf(int run, Runnable action) {
-    return new Task(
-        () -> {
-          if (run == runs) {
-            action.run();
-          }
-        });
+    return new Task(() -> {
+      if (run == runs) {
+        action.run();
+      }
+    });
   }
 
   /** A task; it never leaves the JVM. */

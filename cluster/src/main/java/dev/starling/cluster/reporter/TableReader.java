@@ -76,17 +76,14 @@ public final class TableReader {
                 system.executionContext());
     reading
         .run(() -> progress.during(() -> task.execute(asked.chunk(), folder.orElse(null))))
-        .whenComplete(
-            (bytes, fault) -> {
-              working.cancel();
-              if (fault != null) {
-                LOG.warn("cannot read a table for a submitter: {}", ErrorLine.of(fault));
-              }
-              MessageParts.of(system)
-                  .tell(
-                      asked.replyTo(),
-                      new TableMessage.Result(fault == null ? bytes : new byte[0]));
-            });
+        .whenComplete((bytes, fault) -> {
+          working.cancel();
+          if (fault != null) {
+            LOG.warn("cannot read a table for a submitter: {}", ErrorLine.of(fault));
+          }
+          MessageParts.of(system)
+              .tell(asked.replyTo(), new TableMessage.Result(fault == null ? bytes : new byte[0]));
+        });
     return Behaviors.same();
   }
 }

@@ -165,11 +165,8 @@ public final class Credentials implements TicketVerifier, SiteSignatures {
       return Caller.LOCAL;
     }
     return Subject.of(certificateOf(secured))
-        .map(
-            subject ->
-                subject.isSubmitter()
-                    ? Caller.submitter(subject.name())
-                    : Caller.site(subject.name()))
+        .map(subject ->
+            subject.isSubmitter() ? Caller.submitter(subject.name()) : Caller.site(subject.name()))
         .orElse(new Caller("", false, false));
   }
 
@@ -243,11 +240,10 @@ public final class Credentials implements TicketVerifier, SiteSignatures {
     Subject submitter =
         Subject.of(signer)
             .filter(Subject::isSubmitter)
-            .orElseThrow(
-                () ->
-                    new RefusedException(
-                        PolicyRule.SUBMITTERS,
-                        "the request is not signed with a submitter's certificate"));
+            .orElseThrow(() ->
+                new RefusedException(
+                    PolicyRule.SUBMITTERS,
+                    "the request is not signed with a submitter's certificate"));
     return new Verified(submitter.name(), fields[1]);
   }
 

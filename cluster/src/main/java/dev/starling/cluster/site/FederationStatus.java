@@ -90,11 +90,10 @@ public final class FederationStatus {
       String runId, Answer.KnownSite site, Optional<SiteState> state) {
     List<NodeReport> report =
         state.stream()
-            .map(
-                known ->
-                    NodeReport.builder(runId, site.name(), counts(known), gauges(known))
-                        .laneBusy(new double[] {Double.NaN})
-                        .build())
+            .map(known ->
+                NodeReport.builder(runId, site.name(), counts(known), gauges(known))
+                    .laneBusy(new double[] {Double.NaN})
+                    .build())
             .toList();
     return new ClusterStatus.NodeStatus(
         site.name(),

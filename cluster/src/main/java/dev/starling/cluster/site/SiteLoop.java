@@ -77,12 +77,11 @@ final class SiteLoop implements SiteWorker, AutoCloseable {
    * Ends the loop if the site's owner has asked for that. Call it once the answer has been sent.
    */
   void stopIfAsked() throws InterruptedException {
-    put(
-        protocol -> {
-          if (protocol.isStopped()) {
-            isClosing = true;
-          }
-        });
+    put(protocol -> {
+      if (protocol.isStopped()) {
+        isClosing = true;
+      }
+    });
   }
 
   void stop() {
@@ -92,21 +91,20 @@ final class SiteLoop implements SiteWorker, AutoCloseable {
 
   @Override
   public <T> void run(Supplier<T> work, Consumer<T> onResult, Consumer<Throwable> onFault) {
-    workers.execute(
-        () -> {
-          Consumer<SiteProtocol> done;
-          try {
-            T result = work.get();
-            done = protocol -> onResult.accept(result);
-          } catch (RuntimeException | Error fault) {
-            done = protocol -> onFault.accept(fault);
-          }
-          try {
-            put(done);
-          } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    workers.execute(() -> {
+      Consumer<SiteProtocol> done;
+      try {
+        T result = work.get();
+        done = protocol -> onResult.accept(result);
+      } catch (RuntimeException | Error fault) {
+        done = protocol -> onFault.accept(fault);
+      }
+      try {
+        put(done);
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   /** Waits until the protocol has saved its state, and the workers have written what they began. */

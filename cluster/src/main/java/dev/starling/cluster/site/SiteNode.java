@@ -167,15 +167,13 @@ public final class SiteNode implements AutoCloseable {
     CompletableFuture<ClusterStatus> status = new CompletableFuture<>();
     List<Answer.KnownSite> sites = new ArrayList<>(links.known());
     sites.add(new Answer.KnownSite(self.name(), self.address(), true));
-    loop.offer(
-        protocol ->
-            protocol.onQuestion(
-                Caller.LOCAL,
-                new Question.GetStatus(),
-                own ->
-                    status.complete(
-                        FederationStatus.of(
-                            sites, List.of((Answer.Status) own), protocol.gauges()))));
+    loop.offer(protocol ->
+        protocol.onQuestion(
+            Caller.LOCAL,
+            new Question.GetStatus(),
+            own ->
+                status.complete(
+                    FederationStatus.of(sites, List.of((Answer.Status) own), protocol.gauges()))));
     return status.orTimeout(STATUS_SECONDS, TimeUnit.SECONDS).join();
   }
 

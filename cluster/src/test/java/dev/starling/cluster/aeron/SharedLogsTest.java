@@ -115,22 +115,20 @@ class SharedLogsTest {
               .isEqualTo(received[buffer.getInt(offset + 4)]++);
         };
     BufferClaim claim = new BufferClaim();
-    await(
-        () -> {
-          for (int target = 0; target < LANES; target++) {
-            SendStream stream = here.streamTo(node, target, lane);
-            while (sent[target] < FRAMES && stream.tryClaim(FRAME_BYTES, claim) > 0) {
-              claim.buffer().putInt(claim.offset(), target);
-              claim.buffer().putInt(claim.offset() + 4, lane);
-              claim.buffer().putInt(claim.offset() + FRAME_BYTES - 4, sent[target]++);
-              claim.commit();
-            }
-          }
-          due.addAndGet(
-              -receiver.pollIpc(lane, handler, FRAMES)
-                  - receiver.pollRemote(lane, handler, FRAMES));
-          return due.get() == 0;
-        });
+    await(() -> {
+      for (int target = 0; target < LANES; target++) {
+        SendStream stream = here.streamTo(node, target, lane);
+        while (sent[target] < FRAMES && stream.tryClaim(FRAME_BYTES, claim) > 0) {
+          claim.buffer().putInt(claim.offset(), target);
+          claim.buffer().putInt(claim.offset() + 4, lane);
+          claim.buffer().putInt(claim.offset() + FRAME_BYTES - 4, sent[target]++);
+          claim.commit();
+        }
+      }
+      due.addAndGet(
+          -receiver.pollIpc(lane, handler, FRAMES) - receiver.pollRemote(lane, handler, FRAMES));
+      return due.get() == 0;
+    });
     assertThat(received).containsOnly(FRAMES);
     return IntStream.range(0, LANES)
         .mapToLong(target -> here.streamTo(node, target, lane).position())

@@ -49,31 +49,29 @@ public final class WireTap implements AutoCloseable {
   public List<byte[]> record(int frames) {
     List<byte[]> heard = new ArrayList<>();
     try (Subscription spy = aeron.addSubscription("aeron-spy:" + channel, stream)) {
-      await(
-          () -> {
-            spy.poll(
-                (buffer, offset, length, header) -> {
-                  byte[] frame = new byte[length];
-                  buffer.getBytes(offset, frame);
-                  if (header.sessionId() != own.sessionId() && heard.size() < frames) {
-                    heard.add(frame);
-                  }
-                },
-                MAX_FRAGMENTS);
-            return heard.size() == frames;
-          });
+      await(() -> {
+        spy.poll(
+            (buffer, offset, length, header) -> {
+              byte[] frame = new byte[length];
+              buffer.getBytes(offset, frame);
+              if (header.sessionId() != own.sessionId() && heard.size() < frames) {
+                heard.add(frame);
+              }
+            },
+            MAX_FRAGMENTS);
+        return heard.size() == frames;
+      });
     }
     return heard;
   }
 
   public void send(List<byte[]> frames) {
     for (byte[] frame : frames) {
-      await(
-          () -> {
-            long result = own.offer(new UnsafeBuffer(frame));
-            assertThat(result).isNotIn(Publication.CLOSED, Publication.MAX_POSITION_EXCEEDED);
-            return result > 0;
-          });
+      await(() -> {
+        long result = own.offer(new UnsafeBuffer(frame));
+        assertThat(result).isNotIn(Publication.CLOSED, Publication.MAX_POSITION_EXCEEDED);
+        return result > 0;
+      });
     }
   }
 

@@ -66,12 +66,10 @@ class ReturnLogTest {
   @Test
   void shouldCountWhatItDoesNotKeep() {
     IntStream.range(0, ReturnLog.MAX_KEPT + 2)
-        .forEach(
-            learner -> {
-              returns.onLost(lost(learner, 0));
-              assertThat(returns.onResumed("b", back(learner, 1, ModelOrigin.PUSH), 21))
-                  .isPresent();
-            });
+        .forEach(learner -> {
+          returns.onLost(lost(learner, 0));
+          assertThat(returns.onResumed("b", back(learner, 1, ModelOrigin.PUSH), 21)).isPresent();
+        });
     assertThat(returns.list()).hasSize(ReturnLog.MAX_KEPT);
     assertThat(returns.notKept()).isEqualTo(2);
   }

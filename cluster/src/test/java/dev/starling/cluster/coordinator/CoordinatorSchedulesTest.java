@@ -119,12 +119,11 @@ class CoordinatorSchedulesTest {
     if (!homes.isEmpty()) {
       assertThat(cluster.waitingRuns()).as("listed while a node has a model").contains("run");
     }
-    homes.forEach(
-        (learner, node) -> {
-          assertThat(node.keptModels.get(part)).contains(learner);
-          assertThat(((RunEvent.Finished) node.stored.get(part).finalEvent()).result().test())
-              .isEqualTo(result.test());
-        });
+    homes.forEach((learner, node) -> {
+      assertThat(node.keptModels.get(part)).contains(learner);
+      assertThat(((RunEvent.Finished) node.stored.get(part).finalEvent()).result().test())
+          .isEqualTo(result.test());
+    });
     cluster.network.lossRate = 0;
     cluster.network.lateRate = 0;
     cluster.request(new CoordinatorMessage.Release(part, List.of()));

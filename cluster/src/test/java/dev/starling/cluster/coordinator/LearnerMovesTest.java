@@ -57,11 +57,10 @@ class LearnerMovesTest {
     cluster.await(() -> joiner.isRunning);
 
     assertThat(cluster.members)
-        .allSatisfy(
-            node -> {
-              assertThat(node.everRouted).containsOnly("n1", "n2", "n3");
-              assertThat(node.firstPlacement).containsExactly("n1", "n2", "n1", "n2");
-            });
+        .allSatisfy(node -> {
+          assertThat(node.everRouted).containsOnly("n1", "n2", "n3");
+          assertThat(node.firstPlacement).containsExactly("n1", "n2", "n1", "n2");
+        });
   }
 
   @Test

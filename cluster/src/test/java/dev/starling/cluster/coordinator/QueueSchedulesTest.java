@@ -52,12 +52,11 @@ class QueueSchedulesTest {
 
     assertThat(survivor.opened).isEqualTo(USERS);
     assertThat(survivor.stored.values())
-        .allSatisfy(
-            outcome -> {
-              assertThat(outcome.owner()).isEqualTo(outcome.run().id());
-              assertThat(outcome.entry().exit()).isEqualTo(RunEnd.SECONDS.label());
-              assertThat(survivor.keptModels.get(RunPart.of(outcome.run()))).isNotEmpty();
-            });
+        .allSatisfy(outcome -> {
+          assertThat(outcome.owner()).isEqualTo(outcome.run().id());
+          assertThat(outcome.entry().exit()).isEqualTo(RunEnd.SECONDS.label());
+          assertThat(survivor.keptModels.get(RunPart.of(outcome.run()))).isNotEmpty();
+        });
   }
 
   @Test

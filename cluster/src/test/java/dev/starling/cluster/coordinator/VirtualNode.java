@@ -200,15 +200,14 @@ final class VirtualNode implements RunHost {
       listener.report(new CoordinatorMessage.NodeLoading(run.id(), name, 0, false));
     }
     long limit = run.limits().updates() == 0 ? Long.MAX_VALUE : run.limits().updates();
-    slots.forEach(
-        (learner, slot) -> {
-          if (isRunning && slot.isPresent) {
-            slot.updates = Math.min(limit, slot.updates + 1);
-            if (slot.updates == limit) {
-              listener.onFinished(learner);
-            }
-          }
-        });
+    slots.forEach((learner, slot) -> {
+      if (isRunning && slot.isPresent) {
+        slot.updates = Math.min(limit, slot.updates + 1);
+        if (slot.updates == limit) {
+          listener.onFinished(learner);
+        }
+      }
+    });
   }
 
   @Override

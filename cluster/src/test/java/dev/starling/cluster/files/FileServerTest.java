@@ -65,9 +65,8 @@ class FileServerTest {
       assertThat(node.list(new FileMessage.SharedData(path))).as(path).isEmpty();
     }
     for (String name : List.of("../t.csv", outside.toString())) {
-      assertThatThrownBy(
-              () ->
-                  node.call(new FileMessage.ReadFile(new FileMessage.SharedData("t.csv"), name, 0)))
+      assertThatThrownBy(() ->
+              node.call(new FileMessage.ReadFile(new FileMessage.SharedData("t.csv"), name, 0)))
           .hasMessageContaining("does not serve");
     }
   }
@@ -80,10 +79,9 @@ class FileServerTest {
 
     assertThatThrownBy(() -> node.download(set, new FileMessage.FileEntry("t.csv", 9, 0, ""), here))
         .hasMessageContaining("changed while");
-    assertThatThrownBy(
-            () ->
-                node.download(
-                    set, new FileMessage.FileEntry("../t.csv", 5, 0, ""), here.resolve("copy")))
+    assertThatThrownBy(() ->
+            node.download(
+                set, new FileMessage.FileEntry("../t.csv", 5, 0, ""), here.resolve("copy")))
         .hasMessageContaining("leads out");
     assertThat(here).isEmptyDirectory();
   }

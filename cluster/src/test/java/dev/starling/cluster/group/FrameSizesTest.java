@@ -156,9 +156,8 @@ class FrameSizesTest {
     from.parameters().set(LENGTH / 2, Float.NaN);
 
     await(() -> receive() && sender.advance(Long.MAX_VALUE) >= 0 && sender.hasOutcome());
-    await(
-        () ->
-            receive() && log.get(LaneCounter.FRAMES_RECEIVED) >= log.get(LaneCounter.FRAMES_SENT));
+    await(() ->
+        receive() && log.get(LaneCounter.FRAMES_RECEIVED) >= log.get(LaneCounter.FRAMES_SENT));
 
     assertThat(sender.takeOutcome()).isEqualTo(Offer.ABANDONED);
     assertThat(to.counters().get(LearnerCounter.FRAMES_MIXED))

@@ -61,10 +61,8 @@ class BuildTest {
         TestMember old = new TestMember(other.config())) {
       BuildGreeter.start(seed.system, OURS);
       assertThatExceptionOfType(NodeException.class)
-          .isThrownBy(
-              () ->
-                  BuildGreeter.find(
-                      old.system, new HostPort("127.0.0.1", seed.port()), other, TIMEOUT))
+          .isThrownBy(() ->
+              BuildGreeter.find(old.system, new HostPort("127.0.0.1", seed.port()), other, TIMEOUT))
           .withMessage(
               ("the node at 127.0.0.1:%d runs a different build (version 0.0.9 here"
                           + " and %s there):")
@@ -92,13 +90,12 @@ class BuildTest {
       assertThat(told.get(30, TimeUnit.SECONDS))
           .hasMessageStartingWith("no cluster node responded at there");
       assertThatExceptionOfType(NodeException.class)
-          .isThrownBy(
-              () ->
-                  BuildGreeter.find(
-                      silent.system,
-                      new HostPort("127.0.0.1", silent.port()),
-                      OURS,
-                      Duration.ofMillis(300)))
+          .isThrownBy(() ->
+              BuildGreeter.find(
+                  silent.system,
+                  new HostPort("127.0.0.1", silent.port()),
+                  OURS,
+                  Duration.ofMillis(300)))
           .withMessageStartingWith(
               "the node at 127.0.0.1:%d did not report its build within 0.3 s: it may be unable to connect back to TCP port ",
               silent.port())

@@ -28,11 +28,10 @@ class DutyCycleTest {
       for (int cycle = 0; received == 0; cycle++) {
         assertThat(cycle).as("cycles without a frame").isLessThan(MAX_CYCLES);
         lane.pass(CYCLE_NS);
-        duty.add(
-            () -> {
-              lane.pass(PAUSE_NS);
-              quietNs.set(duty.quietNs());
-            });
+        duty.add(() -> {
+          lane.pass(PAUSE_NS);
+          quietNs.set(duty.quietNs());
+        });
         lane.cycle(duty);
         received = lane.totals().get(LaneCounter.FRAMES_RECEIVED);
       }

@@ -163,12 +163,11 @@ public final class LaneRig implements AutoCloseable {
     await(
         lanes
             .lane(plane.laneOf(0, learner))
-            .visit(
-                each -> {
-                  if (each.id() == learner) {
-                    state.set(each.state());
-                  }
-                }));
+            .visit(each -> {
+              if (each.id() == learner) {
+                state.set(each.state());
+              }
+            }));
     return state.get();
   }
 

@@ -30,12 +30,11 @@ class SlowLinkTest {
       AtomicReference<Long> fewestSent = new AtomicReference<>(Long.MAX_VALUE);
       for (Lane lane : rig.lanes.all()) {
         LaneRig.await(
-            lane.visit(
-                learner -> {
-                  carried.updateAndGet(sum -> sum.plus(learner));
-                  fewestSent.updateAndGet(
-                      least -> Math.min(least, learner.counters().get(LearnerCounter.PUSHES_SENT)));
-                }));
+            lane.visit(learner -> {
+              carried.updateAndGet(sum -> sum.plus(learner));
+              fewestSent.updateAndGet(
+                  least -> Math.min(least, learner.counters().get(LearnerCounter.PUSHES_SENT)));
+            }));
       }
       assertThat(carried.get().clampedShare()).isEqualTo(1);
       assertThat(carried.get().rate()).isBetween(5.0, 60.0);

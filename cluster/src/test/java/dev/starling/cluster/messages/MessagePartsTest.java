@@ -46,11 +46,10 @@ class MessagePartsTest {
                 .system()
                 .systemActorOf(
                     WholeMessages.joined(
-                        Behaviors.<CoordinatorMessage>receiveMessage(
-                            message -> {
-                              coordinator.getRef().tell(message);
-                              return Behaviors.same();
-                            })),
+                        Behaviors.<CoordinatorMessage>receiveMessage(message -> {
+                          coordinator.getRef().tell(message);
+                          return Behaviors.same();
+                        })),
                     "joining",
                     Props.empty()));
     CoordinatorMessage.NodeEnded large = ended(LEARNERS);

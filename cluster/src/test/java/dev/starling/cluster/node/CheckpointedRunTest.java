@@ -92,9 +92,8 @@ class CheckpointedRunTest {
       node.endRun("stopped");
       RunResult second = TestRun.resultOf(part.awaitEnd());
       assertThat(second.test())
-          .allSatisfy(
-              score ->
-                  assertThat(score.updates()).isGreaterThanOrEqualTo(made.get(score.learner())));
+          .allSatisfy(score ->
+              assertThat(score.updates()).isGreaterThanOrEqualTo(made.get(score.learner())));
     }
   }
 
@@ -154,13 +153,11 @@ class CheckpointedRunTest {
       assertThat(resumed.end()).isEqualTo(RunEnd.UPDATES);
       assertThat(resumed.validation())
           .hasSize(2)
-          .allSatisfy(
-              score -> {
-                assertThat(score.updates()).isEqualTo(anneal.untilUpdates());
-                assertThat(score.best().updates())
-                    .isBetween(1L, stopped.progress().updatesMax() + 10);
-                assertThat(score.loss()).isCloseTo(score.best().loss(), within(1e-9));
-              });
+          .allSatisfy(score -> {
+            assertThat(score.updates()).isEqualTo(anneal.untilUpdates());
+            assertThat(score.best().updates()).isBetween(1L, stopped.progress().updatesMax() + 10);
+            assertThat(score.loss()).isCloseTo(score.best().loss(), within(1e-9));
+          });
     }
     assertThat(ParameterVector.liveBytes()).isZero();
   }
@@ -201,25 +198,23 @@ class CheckpointedRunTest {
   private static void requireNobodyAheadOfItsOrigin(ClusterNode node) {
     long[] own = new long[LEARNERS];
     Map<Integer, long[]> known = new HashMap<>();
-    node.readLearners(
-        learner -> {
-          own[learner.id()] = learner.versions().own();
-          long[] versions = new long[LEARNERS];
-          for (int k = 0; k < LEARNERS; k++) {
-            versions[k] = learner.versions().of(k);
-          }
-          synchronized (known) {
-            known.put(learner.id(), versions);
-          }
-        });
+    node.readLearners(learner -> {
+      own[learner.id()] = learner.versions().own();
+      long[] versions = new long[LEARNERS];
+      for (int k = 0; k < LEARNERS; k++) {
+        versions[k] = learner.versions().of(k);
+      }
+      synchronized (known) {
+        known.put(learner.id(), versions);
+      }
+    });
     assertThat(known).hasSize(LEARNERS);
-    known.forEach(
-        (holder, versions) -> {
-          for (int k = 0; k < LEARNERS; k++) {
-            assertThat(versions[k]).as("learner %d of %d", holder, k).isLessThanOrEqualTo(own[k]);
-            assertThat(Version.incarnation(own[k])).isEqualTo(1 << 12);
-          }
-        });
+    known.forEach((holder, versions) -> {
+      for (int k = 0; k < LEARNERS; k++) {
+        assertThat(versions[k]).as("learner %d of %d", holder, k).isLessThanOrEqualTo(own[k]);
+        assertThat(Version.incarnation(own[k])).isEqualTo(1 << 12);
+      }
+    });
   }
 
   private static void copy(Path from, Path to) {

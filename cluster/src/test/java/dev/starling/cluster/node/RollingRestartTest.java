@@ -62,10 +62,9 @@ class RollingRestartTest {
               .isEqualTo(NodeEnd.LEFT);
         }
         start(name);
-        run.awaitProgress(
-            () ->
-                run.attended.stream()
-                    .anyMatch(change -> change.text().startsWith("node " + name + " has joined")));
+        run.awaitProgress(() ->
+            run.attended.stream()
+                .anyMatch(change -> change.text().startsWith("node " + name + " has joined")));
       }
       // The client's contact node has gone too.
       client.endRun("rolling");

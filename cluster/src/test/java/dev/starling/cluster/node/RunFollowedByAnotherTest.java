@@ -48,11 +48,10 @@ class RunFollowedByAnotherTest {
         long before = followed.awaitUpdates(20).updatesMin();
         first.leave();
         first.whenEnded().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        followed.await(
-            progress ->
-                progress.nodes() == 1
-                    && progress.learners() == LEARNERS
-                    && progress.updatesMin() >= before + 20);
+        followed.await(progress ->
+            progress.nodes() == 1
+                && progress.learners() == LEARNERS
+                && progress.updatesMin() >= before + 20);
         comes.endRun("followed");
         RunResult result = TestRun.resultOf(followed.awaitEnd());
 

@@ -129,10 +129,9 @@ class RunOnEveryCoreTest {
       first.submit(RunConfig.load(Optional.empty(), keys).describe("moved"), true, run.events::add);
       assertThat(run.next()).isInstanceOf(RunEvent.Begun.class);
       List<String> secondLane = List.of("lane-1");
-      run.awaitProgress(
-          () ->
-              threadsOfLearners(first).equals(secondLane)
-                  && threadsOfLearners(second).equals(secondLane));
+      run.awaitProgress(() ->
+          threadsOfLearners(first).equals(secondLane)
+              && threadsOfLearners(second).equals(secondLane));
 
       for (int learner : new int[] {1, 3}) {
         long newest = Math.max(versionAt(first, learner), versionAt(second, learner));

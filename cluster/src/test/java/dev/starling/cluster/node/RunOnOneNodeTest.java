@@ -73,12 +73,11 @@ class RunOnOneNodeTest {
     try (Aeron aeron = Aeron.connect(context)) {
       aeron
           .countersReader()
-          .forEach(
-              (counter, type, key, label) -> {
-                if (type == AeronCounters.DRIVER_SUBSCRIBER_POSITION_TYPE_ID) {
-                  total[0] += aeron.countersReader().getCounterValue(counter);
-                }
-              });
+          .forEach((counter, type, key, label) -> {
+            if (type == AeronCounters.DRIVER_SUBSCRIBER_POSITION_TYPE_ID) {
+              total[0] += aeron.countersReader().getCounterValue(counter);
+            }
+          });
     }
     return total[0];
   }

@@ -76,11 +76,10 @@ class RunWithChurnTest {
   void shouldRecordEveryRowOfTheGridWhileLearnersComeAndGo() {
     List<ChurnEvent> events = new ArrayList<>();
     IntStream.range(0, 8)
-        .forEach(
-            i -> {
-              events.add(ChurnEvent.of(1 + 0.2 * i, i % 3, ChurnEvent.Kind.LEAVE));
-              events.add(ChurnEvent.of(1.1 + 0.2 * i, i % 3, ChurnEvent.Kind.JOIN));
-            });
+        .forEach(i -> {
+          events.add(ChurnEvent.of(1 + 0.2 * i, i % 3, ChurnEvent.Kind.LEAVE));
+          events.add(ChurnEvent.of(1.1 + 0.2 * i, i % 3, ChurnEvent.Kind.JOIN));
+        });
     RunDescription run = describe("rows", TestRun.limits(0, 3), events.toArray(new ChurnEvent[0]));
     try (ClusterNode node = TestRun.startNode(1)) {
       StalenessSummary staleness =

@@ -59,11 +59,10 @@ class UnfitNodeTest {
           .allMatch(made -> made >= updates);
       assertThat(result.membershipEvents().departures())
           .singleElement()
-          .satisfies(
-              gone -> {
-                assertThat(gone.node()).isEqualTo("second");
-                assertThat(gone.cause()).isEqualTo("failed");
-              });
+          .satisfies(gone -> {
+            assertThat(gone.node()).isEqualTo("second");
+            assertThat(gone.cause()).isEqualTo("failed");
+          });
     }
   }
 

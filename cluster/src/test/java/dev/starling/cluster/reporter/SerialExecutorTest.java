@@ -28,10 +28,9 @@ final class SerialExecutorTest {
   @Test
   void shouldGoOnAfterATaskThatFailedAndTellOfIt() {
     CompletionStage<Boolean> failing =
-        turns.run(
-            () -> {
-              throw new IllegalStateException("no driver");
-            });
+        turns.run(() -> {
+          throw new IllegalStateException("no driver");
+        });
     CompletionStage<Boolean> next = turns.run(() -> ran.add("next"));
     while (!waiting.isEmpty()) {
       waiting.removeFirst().run();

@@ -45,10 +45,8 @@ public final class GossipListener extends BaseTrainingListener implements AutoCl
     List<Tensor> tensors = new ArrayList<>();
     network
         .paramTable()
-        .forEach(
-            (name, values) ->
-                tensors.add(
-                    new Tensor(name, Arrays.stream(values.shape()).boxed().toList(), "DL4J")));
+        .forEach((name, values) ->
+            tensors.add(new Tensor(name, Arrays.stream(values.shape()).boxed().toList(), "DL4J")));
     GossipListener listener =
         new GossipListener(
             network,
@@ -64,12 +62,11 @@ public final class GossipListener extends BaseTrainingListener implements AutoCl
     Map<Integer, TensorSpans.Kind> byStart = new HashMap<>();
     network
         .paramTable()
-        .forEach(
-            (name, values) -> {
-              if (!values.isEmpty()) {
-                byStart.put(values.data().asNioFloat().position() - first, kindOf(name));
-              }
-            });
+        .forEach((name, values) -> {
+          if (!values.isEmpty()) {
+            byStart.put(values.data().asNioFloat().position() - first, kindOf(name));
+          }
+        });
     return TensorSpans.of(byStart);
   }
 

@@ -198,13 +198,11 @@ public final class GroupMember implements AutoCloseable {
     long beganNs = SystemNanoClock.INSTANCE.nanoTime();
     shared.add(HeaderWord.FINISH, 1);
     try {
-      applyUntil(
-          () ->
-              hasFinished()
-                  || isAlone()
-                  || Duration.ofNanos(SystemNanoClock.INSTANCE.nanoTime() - beganNs)
-                          .compareTo(timeout)
-                      > 0);
+      applyUntil(() ->
+          hasFinished()
+              || isAlone()
+              || Duration.ofNanos(SystemNanoClock.INSTANCE.nanoTime() - beganNs).compareTo(timeout)
+                  > 0);
     } finally {
       shared.set(HeaderWord.WITHDRAWN, shared.get(HeaderWord.FINISH));
     }

@@ -143,10 +143,9 @@ public final class TrainedModel {
     IntStream.range(0, predictor.classes().size())
         .boxed()
         .sorted(Comparator.comparingDouble(which -> -predictor.probability(0, which)))
-        .forEach(
-            which ->
-                probabilities.put(
-                    predictor.classes().get(which), (double) predictor.probability(0, which)));
+        .forEach(which ->
+            probabilities.put(
+                predictor.classes().get(which), (double) predictor.probability(0, which)));
     return new Prediction(predictor.label(0), probabilities, Double.NaN);
   }
 

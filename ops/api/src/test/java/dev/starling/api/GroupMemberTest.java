@@ -69,10 +69,9 @@ class GroupMemberTest {
 
     List<CompletableFuture<GroupMember>> joins =
         Stream.of(pair, pair.equalWeight(true))
-            .map(
-                options ->
-                    CompletableFuture.supplyAsync(
-                        () -> join(new float[10], options), work -> new Thread(work).start()))
+            .map(options ->
+                CompletableFuture.supplyAsync(
+                    () -> join(new float[10], options), work -> new Thread(work).start()))
             .toList();
 
     for (CompletableFuture<GroupMember> each : joins) {
@@ -143,9 +142,8 @@ class GroupMemberTest {
     try (ClusterClient client =
         ClusterClient.connect(
             "starling", HostPort.parse(a.address(), 0), Optional.empty(), ConfigFactory.empty())) {
-      await(
-          () ->
-              StatusText.of(client.status(), "--cluster HOST").contains("links       2 over UDP"));
+      await(() ->
+          StatusText.of(client.status(), "--cluster HOST").contains("links       2 over UDP"));
     }
   }
 
@@ -181,13 +179,12 @@ class GroupMemberTest {
 
     try (GossipListener a = GossipListener.join(network, here);
         GossipListener b = GossipListener.join(graph, here)) {
-      await(
-          () -> {
-            network.fit(left);
-            graph.fit(right);
-            return Math.abs(network.params().getFloat(1) + 2) < 0.01
-                && Math.abs(graph.params().getFloat(0) - 3) < 0.01;
-          });
+      await(() -> {
+        network.fit(left);
+        graph.fit(right);
+        return Math.abs(network.params().getFloat(1) + 2) < 0.01
+            && Math.abs(graph.params().getFloat(0) - 3) < 0.01;
+      });
       CompletableFuture<Integer> other = async(() -> b.member().finish(LONG));
       assertThat(List.of(a.member().finish(LONG), other.join())).containsOnly(2);
     }
@@ -284,12 +281,11 @@ class GroupMemberTest {
   }
 
   private static void stepBothUntil(GroupMember a, GroupMember b, BooleanSupplier isDone) {
-    await(
-        () -> {
-          step(a);
-          step(b);
-          return isDone.getAsBoolean();
-        });
+    await(() -> {
+      step(a);
+      step(b);
+      return isDone.getAsBoolean();
+    });
   }
 
   private static boolean isAllNear(float[] values, float target, float distance) {

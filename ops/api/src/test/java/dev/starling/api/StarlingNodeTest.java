@@ -65,12 +65,11 @@ class StarlingNodeTest {
                 .set("checkpoint.interval", "100ms")
                 .keepIn(run));
     CountDownLatch due = new CountDownLatch(1);
-    training.onProgress(
-        progress -> {
-          if (progress.seconds() > 1) {
-            due.countDown();
-          }
-        });
+    training.onProgress(progress -> {
+      if (progress.seconds() > 1) {
+        due.countDown();
+      }
+    });
     due.await();
     training.stop();
     training.await();
@@ -256,10 +255,9 @@ class StarlingNodeTest {
   void shouldGoOnWithoutAListenerThatFails() {
     TrainingPlan plan = TrainingPlan.of(TrainingData.read("digits")).model("softmax").updates(50);
     Training training = node.train(plan.learners(2));
-    training.onProgress(
-        progress -> {
-          throw new IllegalStateException("on purpose");
-        });
+    training.onProgress(progress -> {
+      throw new IllegalStateException("on purpose");
+    });
 
     assertThat(training.await().updates()).isEqualTo(50);
   }

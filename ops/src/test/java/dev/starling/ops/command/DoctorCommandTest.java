@@ -37,11 +37,10 @@ class DoctorCommandTest {
     assertThat(root.get("faults").asInt()).isPositive();
     assertThat(root.get("checks")).hasSize(20);
     assertThat(root.get("checks"))
-        .anySatisfy(
-            check -> {
-              assertThat(check.get("check").asText()).isEqualTo("driver directory");
-              assertThat(check.get("level").asText()).isEqualTo("fault");
-              assertThat(check.get("remedy").asText()).contains("--aeron-directory");
-            });
+        .anySatisfy(check -> {
+          assertThat(check.get("check").asText()).isEqualTo("driver directory");
+          assertThat(check.get("level").asText()).isEqualTo("fault");
+          assertThat(check.get("remedy").asText()).contains("--aeron-directory");
+        });
   }
 }

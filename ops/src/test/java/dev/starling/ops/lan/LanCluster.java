@@ -200,14 +200,12 @@ final class LanCluster implements AutoCloseable {
     String directory = name + "-" + lan.address(machine);
     List<ProcessHandle> drivers =
         ProcessHandle.allProcesses()
-            .filter(
-                process ->
-                    Arrays.stream(process.info().arguments().orElse(new String[0]))
-                        .anyMatch(argument -> argument.endsWith(directory)))
-            .filter(
-                process ->
-                    List.of(process.info().arguments().orElseThrow())
-                        .contains(DriverProcess.class.getName()))
+            .filter(process ->
+                Arrays.stream(process.info().arguments().orElse(new String[0]))
+                    .anyMatch(argument -> argument.endsWith(directory)))
+            .filter(process ->
+                List.of(process.info().arguments().orElseThrow())
+                    .contains(DriverProcess.class.getName()))
             .toList();
     assertThat(drivers).as("media drivers of " + directory).hasSize(1);
     return drivers.get(0);

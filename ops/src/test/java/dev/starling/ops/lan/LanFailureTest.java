@@ -198,17 +198,16 @@ class LanFailureTest {
     assertThat(lost).extracting(ReturnedLearner::learner).doesNotHaveDuplicates();
     assertThat(lost)
         .hasSize(gone.learners())
-        .allSatisfy(
-            each -> {
-              assertThat(each.from()).isEqualTo(gone.node());
-              assertThat(each.to()).isNotEqualTo(gone.node());
-              assertThat(each.incarnationAfter()).isGreaterThan(each.incarnationBefore());
-              assertThat(each.updatesAfter()).isGreaterThanOrEqualTo(each.updatesBefore());
-              assertThat(each.origin()).as("no node saves its learners").isEqualTo("push");
-              assertThat(each.giver()).isBetween(0, LEARNERS - 1).isNotEqualTo(each.learner());
-              assertThat(each.secondsToLive()).isBetween(0.0, MAX_RECOVERY_SECONDS);
-              assertThat(each.accuracyChange()).isGreaterThan(-MAX_ACCURACY_LOSS);
-            });
+        .allSatisfy(each -> {
+          assertThat(each.from()).isEqualTo(gone.node());
+          assertThat(each.to()).isNotEqualTo(gone.node());
+          assertThat(each.incarnationAfter()).isGreaterThan(each.incarnationBefore());
+          assertThat(each.updatesAfter()).isGreaterThanOrEqualTo(each.updatesBefore());
+          assertThat(each.origin()).as("no node saves its learners").isEqualTo("push");
+          assertThat(each.giver()).isBetween(0, LEARNERS - 1).isNotEqualTo(each.learner());
+          assertThat(each.secondsToLive()).isBetween(0.0, MAX_RECOVERY_SECONDS);
+          assertThat(each.accuracyChange()).isGreaterThan(-MAX_ACCURACY_LOSS);
+        });
   }
 
   @Test

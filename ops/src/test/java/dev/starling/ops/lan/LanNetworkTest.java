@@ -47,10 +47,9 @@ class LanNetworkTest {
       assertThat(lan.counter(2, "UdpInDatagrams")).isGreaterThan(1000);
       assertThat(summary.transport().links())
           .hasSize(6)
-          .allSatisfy(
-              link ->
-                  assertThat(link.transport())
-                      .isEqualTo(link.to().equals("n2") ? NodeLink.UDP : NodeLink.TCP));
+          .allSatisfy(link ->
+              assertThat(link.transport())
+                  .isEqualTo(link.to().equals("n2") ? NodeLink.UDP : NodeLink.TCP));
       for (int machine = 1; machine <= 3; machine++) {
         assertThat(lan.counter(machine, "IpFragCreates")).isZero();
       }

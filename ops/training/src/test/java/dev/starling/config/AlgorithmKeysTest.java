@@ -87,10 +87,10 @@ class AlgorithmKeysTest {
     RunConfig config =
         load(
             """
-        run.learners = 4, virtual.step-time = 1ms, output.directory = auto
-        algorithm { name = "push-sum", every = "1", outer-size = "1.0", outer-momentum = "0.0"
-          share = "0.5", least-share = "auto", overlap = 0, own-share = 0 }
-        """);
+            run.learners = 4, virtual.step-time = 1ms, output.directory = auto
+            algorithm { name = "push-sum", every = "1", outer-size = "1.0", outer-momentum = "0.0"
+              share = "0.5", least-share = "auto", overlap = 0, own-share = 0 }
+            """);
     assertThat(of(config).values()).containsExactly(new Value("fanout-fraction", 0.5));
     assertThat(config.warnings(RunCommand.TRAIN)).isEmpty();
   }

@@ -55,10 +55,9 @@ public record Experiment(
   /** Returns the keys that differ between points, and always the key on the x axis. */
   public List<SweepKey> varied() {
     return keys.stream()
-        .filter(
-            key ->
-                key == across
-                    || points.stream().map(point -> point.setting(key)).distinct().count() > 1)
+        .filter(key ->
+            key == across
+                || points.stream().map(point -> point.setting(key)).distinct().count() > 1)
         .toList();
   }
 }

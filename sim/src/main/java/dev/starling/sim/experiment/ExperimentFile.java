@@ -195,10 +195,9 @@ public final class ExperimentFile {
           engine.figures().stream()
               .filter(figure -> figure.key().equals(ExperimentText.text(value)))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      file.refused(
-                          value, "measure", metricAdvice(engine, ExperimentText.text(value)))));
+              .orElseThrow(() ->
+                  file.refused(
+                      value, "measure", metricAdvice(engine, ExperimentText.text(value)))));
     }
     return figures;
   }

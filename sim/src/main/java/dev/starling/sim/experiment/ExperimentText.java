@@ -128,14 +128,13 @@ final class ExperimentText {
   /** Flattens a block into its leaf values, keyed by dotted path. */
   static Map<String, ConfigValue> leaves(ConfigObject block, String path) {
     Map<String, ConfigValue> leaves = new LinkedHashMap<>();
-    block.forEach(
-        (key, value) -> {
-          if (value instanceof ConfigObject inner) {
-            leaves.putAll(leaves(inner, path + key + "."));
-          } else {
-            leaves.put(path + key, value);
-          }
-        });
+    block.forEach((key, value) -> {
+      if (value instanceof ConfigObject inner) {
+        leaves.putAll(leaves(inner, path + key + "."));
+      } else {
+        leaves.put(path + key, value);
+      }
+    });
     return leaves;
   }
 

@@ -53,12 +53,11 @@ final class LearnerReader {
     Map<String, String> texts = new LinkedHashMap<>();
     settings.forEach((key, value) -> texts.put(key, text(key, value)));
     List<String> overrides = new ArrayList<>();
-    texts.forEach(
-        (key, text) -> {
-          if (Keys.find(key).isPresent() || AlgorithmKeys.isSetting(key)) {
-            overrides.add(key + "=" + text);
-          }
-        });
+    texts.forEach((key, text) -> {
+      if (Keys.find(key).isPresent() || AlgorithmKeys.isSetting(key)) {
+        overrides.add(key + "=" + text);
+      }
+    });
     boolean isReal =
         settings.containsKey(LearnerSweep.TIME)
             && point.read(LearnerSweep.TIME, LearnerReader::isReal);

@@ -88,11 +88,10 @@ final class LearnerSweep implements SweepEngine {
   @Override
   public List<SweepKey> keys(Set<String> mentioned) {
     return known(mentioned).stream()
-        .filter(
-            key ->
-                mentioned.contains(key)
-                    || key.equals(LEARNERS)
-                    || (key.equals(TIME) && host.realNodes().isPresent()))
+        .filter(key ->
+            mentioned.contains(key)
+                || key.equals(LEARNERS)
+                || (key.equals(TIME) && host.realNodes().isPresent()))
         .map(LearnerSweep::named)
         .toList();
   }
@@ -175,10 +174,8 @@ final class LearnerSweep implements SweepEngine {
     return OWN.stream()
         .filter(own -> own.key.equals(key))
         .findFirst()
-        .orElseGet(
-            () ->
-                new RunKey(
-                    key, AlgorithmKeys.isSetting(key) ? key : Keys.named(key).description()));
+        .orElseGet(() ->
+            new RunKey(key, AlgorithmKeys.isSetting(key) ? key : Keys.named(key).description()));
   }
 
   /** A run configuration key or a {@code trial} key. */

@@ -155,11 +155,10 @@ record LearnerTrial(
   @Override
   public List<IdleKey> warnings() {
     List<IdleKey> lines = new ArrayList<>(host.idleKeys(plan));
-    lines.replaceAll(
-        idle ->
-            isSetByCondition(idle.key())
-                ? new IdleKey(LearnerSweep.CONDITION, false, condition() + ": " + idle.warning())
-                : idle);
+    lines.replaceAll(idle ->
+        isSetByCondition(idle.key())
+            ? new IdleKey(LearnerSweep.CONDITION, false, condition() + ": " + idle.warning())
+            : idle);
     if (!plan.needsTarget()) {
       idle(LearnerSweep.TARGET_ACCURACY, "measure has neither target-seconds nor target-megabytes")
           .ifPresent(lines::add);

@@ -28,9 +28,8 @@ public enum TrialMethod {
     return Arrays.stream(values())
         .filter(method -> method.key().equals(key))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    ExperimentText.oneOf(Arrays.stream(values()).map(TrialMethod::key).toList())));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                ExperimentText.oneOf(Arrays.stream(values()).map(TrialMethod::key).toList())));
   }
 }

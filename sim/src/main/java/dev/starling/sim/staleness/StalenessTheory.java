@@ -98,11 +98,10 @@ public record StalenessTheory(Kind kind, StalenessFigures figures) {
     IntToDoubleFunction updateRate = id -> experiment.updates().frequency(updateRates[id]);
     return EdgeRates.of(experiment.graph(), direction, id -> gossipRates[id])
         .map(rates -> GraphStaleness.of(rates, origins.toArray(), updateRate, experiment.seed()))
-        .map(
-            graph ->
-                new StalenessTheory(
-                    graph.relativeError() > MAX_SAMPLING_ERROR ? Kind.ESTIMATE : Kind.EXACT,
-                    means(graph.mean(), graph.age())))
+        .map(graph ->
+            new StalenessTheory(
+                graph.relativeError() > MAX_SAMPLING_ERROR ? Kind.ESTIMATE : Kind.EXACT,
+                means(graph.mean(), graph.age())))
         .orElseGet(StalenessTheory::none);
   }
 

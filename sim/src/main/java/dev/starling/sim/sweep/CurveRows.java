@@ -87,12 +87,10 @@ final class CurveRows {
 
   private Stream<List<String>> rows(List<String> identity) {
     return of(identity).samples().stream()
-        .map(
-            sample ->
-                Stream.concat(Stream.of(Axis.values()).map(sample::on), sample.scores().stream()))
-        .map(
-            numbers ->
-                Stream.concat(asText(identity).stream(), numbers.map(SweepRow::cell)).toList());
+        .map(sample ->
+            Stream.concat(Stream.of(Axis.values()).map(sample::on), sample.scores().stream()))
+        .map(numbers ->
+            Stream.concat(asText(identity).stream(), numbers.map(SweepRow::cell)).toList());
   }
 
   /** Keeps a spreadsheet from taking a label or a setting for a formula. */

@@ -39,15 +39,14 @@ public final class IneffectiveKeys {
               .filter(point -> !point.setting(key).isEmpty())
               .allMatch(point -> !about(key, warnings.get(point)).isEmpty());
       Map<String, List<SweepPoint>> arms = grouped(experiment.points(), SweepPoint::arm);
-      arms.forEach(
-          (arm, points) -> {
-            if (isAlwaysIgnored || isOwnChoice(key, points, experiment)) {
-              String start = isAlwaysIgnored || arms.size() == 1 ? "" : inArm(arm);
-              points.stream()
-                  .flatMap(point -> about(key, warnings.get(point)).stream())
-                  .forEach(line -> lines.add(start + line));
-            }
-          });
+      arms.forEach((arm, points) -> {
+        if (isAlwaysIgnored || isOwnChoice(key, points, experiment)) {
+          String start = isAlwaysIgnored || arms.size() == 1 ? "" : inArm(arm);
+          points.stream()
+              .flatMap(point -> about(key, warnings.get(point)).stream())
+              .forEach(line -> lines.add(start + line));
+        }
+      });
     }
     return List.copyOf(lines);
   }
@@ -76,12 +75,11 @@ public final class IneffectiveKeys {
         continue;
       }
       grouped(run, SweepPoint::arm)
-          .forEach(
-              (arm, points) -> {
-                if (changesNothing(key, points, sweep)) {
-                  lines.add(inArm(arm) + sentence(key, points));
-                }
-              });
+          .forEach((arm, points) -> {
+            if (changesNothing(key, points, sweep)) {
+              lines.add(inArm(arm) + sentence(key, points));
+            }
+          });
     }
     return lines;
   }
@@ -129,11 +127,8 @@ public final class IneffectiveKeys {
   private static boolean areEqual(List<SweepPoint> group, FinishedSweep sweep) {
     List<List<Double>> results =
         group.stream()
-            .map(
-                point ->
-                    sweep.runs().get(point).stream()
-                        .flatMap(row -> row.measured().stream())
-                        .toList())
+            .map(point ->
+                sweep.runs().get(point).stream().flatMap(row -> row.measured().stream()).toList())
             .distinct()
             .toList();
     return results.size() == 1 && results.get(0).stream().anyMatch(Double::isFinite);

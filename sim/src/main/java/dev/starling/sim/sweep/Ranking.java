@@ -54,9 +54,8 @@ public record Ranking(
       }
     }
     List<Ranking> rankings = new ArrayList<>();
-    cells.forEach(
-        (condition, tasks) ->
-            tasks.forEach((task, arms) -> rankings.add(of(condition, task, figure, arms))));
+    cells.forEach((condition, tasks) ->
+        tasks.forEach((task, arms) -> rankings.add(of(condition, task, figure, arms))));
     return rankings;
   }
 

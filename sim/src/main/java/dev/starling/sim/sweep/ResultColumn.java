@@ -40,11 +40,9 @@ record ResultColumn<T>(String name, String meaning, Function<T, String> cell) {
             Stream.concat(ofPoint(experiment).stream(), columns.stream().map(ResultColumn::name)));
     Stream<Stream<String>> body =
         rows.stream()
-            .map(
-                row ->
-                    Stream.concat(
-                        point.apply(row).stream(),
-                        columns.stream().map(each -> each.cell.apply(row))));
+            .map(row ->
+                Stream.concat(
+                    point.apply(row).stream(), columns.stream().map(each -> each.cell.apply(row))));
     return CsvLog.text(Stream.concat(header, body).map(Stream::toList).toList());
   }
 

@@ -107,15 +107,14 @@ final class SweepInputs {
   }
 
   private void requireSame(Map<String, String> now) {
-    now.forEach(
-        (name, digest) -> {
-          if (!digests.getOrDefault(name, digest).equals(digest)) {
-            throw new RunConfigException(
-                ("%s has changed since the experiment in %s began, and runs on different inputs"
-                        + " cannot be combined; restore it, or choose another directory with --out")
-                    .formatted(name, log.file().getParent()));
-          }
-        });
+    now.forEach((name, digest) -> {
+      if (!digests.getOrDefault(name, digest).equals(digest)) {
+        throw new RunConfigException(
+            ("%s has changed since the experiment in %s began, and runs on different inputs"
+                    + " cannot be combined; restore it, or choose another directory with --out")
+                .formatted(name, log.file().getParent()));
+      }
+    });
   }
 
   private static boolean readsFiles(SweepPoint point) {

@@ -70,14 +70,13 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   @Override
   public void onPlaced(VirtualCluster cluster) {
     placement = cluster.placement().orElse(null);
-    cluster.sendMetricsTo(
-        (metric, value) -> {
-          if (cluster.nowNs() / NANOS >= plan.burnInSeconds() && !Double.isNaN(value)) {
-            recorded
-                .computeIfAbsent(metric.name(), name -> new DoubleSummaryStatistics())
-                .accept(value);
-          }
-        });
+    cluster.sendMetricsTo((metric, value) -> {
+      if (cluster.nowNs() / NANOS >= plan.burnInSeconds() && !Double.isNaN(value)) {
+        recorded
+            .computeIfAbsent(metric.name(), name -> new DoubleSummaryStatistics())
+            .accept(value);
+      }
+    });
   }
 
   @Override

@@ -24,12 +24,11 @@ class ComparisonExperimentsTest {
 
     assertThat(shortlist.refused()).isEmpty();
     assertThat(shortlist.points())
-        .filteredOn(
-            point ->
-                ((LearnerTrial) point.trial())
-                    .plan()
-                    .condition()
-                    .contains("algorithm.compression=rotated:4"))
+        .filteredOn(point ->
+            ((LearnerTrial) point.trial())
+                .plan()
+                .condition()
+                .contains("algorithm.compression=rotated:4"))
         .allMatch(point -> point.setting(shortlist.ranking().orElseThrow()).equals("links"))
         .extracting(SweepPoint::arm)
         .containsOnly("gossip", "gossip+ema", "anchored-gossip", "choco");
@@ -64,9 +63,8 @@ class ComparisonExperimentsTest {
     Experiment shortlist = shortlist();
     List<SweepPoint> points =
         shortlist.points().stream()
-            .filter(
-                point ->
-                    point.setting(shortlist.ranking().orElseThrow()).equals(machines + "-machines"))
+            .filter(point ->
+                point.setting(shortlist.ranking().orElseThrow()).equals(machines + "-machines"))
             .toList();
     int parameters = (196 + 1) * 64 + (64 + 1) * 10;
 

@@ -187,13 +187,12 @@ record GroupSchedule(
   boolean isConnected(long fromNs, long toNs) {
     return faults.stream()
         .filter(fault -> fault.startNs() <= toNs && fault.endNs() + delayNsOf(fault) >= fromNs)
-        .allMatch(
-            fault ->
-                switch (fault.kind()) {
-                  case SPLIT, ONE_WAY_SPLIT -> false;
-                  case LOSS -> lossOf(fault) <= TOLERATED_LOSS;
-                  case DELAY -> delayNsOf(fault) <= SECOND;
-                  default -> true;
-                });
+        .allMatch(fault ->
+            switch (fault.kind()) {
+              case SPLIT, ONE_WAY_SPLIT -> false;
+              case LOSS -> lossOf(fault) <= TOLERATED_LOSS;
+              case DELAY -> delayNsOf(fault) <= SECOND;
+              default -> true;
+            });
   }
 }

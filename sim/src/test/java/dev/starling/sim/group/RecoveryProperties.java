@@ -108,11 +108,10 @@ final class RecoveryProperties {
 
   private boolean hasLostSaver(Finish finish) {
     return trainers.stream()
-        .anyMatch(
-            each ->
-                each.member.shared().get(HeaderWord.MEAN_TAKEN) == finish.mean()
-                    && each.member.shared().get(HeaderWord.CONSENSUS_SAVER) != 0
-                    && !each.hasTaken(finish.mean()));
+        .anyMatch(each ->
+            each.member.shared().get(HeaderWord.MEAN_TAKEN) == finish.mean()
+                && each.member.shared().get(HeaderWord.CONSENSUS_SAVER) != 0
+                && !each.hasTaken(finish.mean()));
   }
 
   /** A restart after the end neither trains nor saves. A member of a new job is never refused. */

@@ -218,12 +218,11 @@ final class ScheduleRun {
   private boolean mayHaveMissedOne(ScriptedTrainer trainer, Finish finish) {
     return trainers.stream()
         .flatMap(other -> other.finishes.stream())
-        .anyMatch(
-            other ->
-                other.endNs() <= finish.endNs()
-                    && (other.size() > 0
-                        ? !trainer.hasTaken(other.mean())
-                        : other.size() == 0 && other.isDiverged()));
+        .anyMatch(other ->
+            other.endNs() <= finish.endNs()
+                && (other.size() > 0
+                    ? !trainer.hasTaken(other.mean())
+                    : other.size() == 0 && other.isDiverged()));
   }
 
   /** A newcomer that can reach the group brings no model older than those in circulation. */

@@ -23,11 +23,10 @@ class EqualWorkTest {
       })
   void shouldEndWhenAllTogetherHaveMadeTheUpdates(String condition, double seconds) {
     assertThat(EqualWork.of(plan("swift", condition), 1).config(1).describe("trial").limits())
-        .satisfies(
-            limits -> {
-              assertThat(limits.updates()).isZero();
-              assertThat(limits.seconds()).isCloseTo(seconds, within(1e-6));
-            });
+        .satisfies(limits -> {
+          assertThat(limits.updates()).isZero();
+          assertThat(limits.seconds()).isCloseTo(seconds, within(1e-6));
+        });
   }
 
   @Test

@@ -117,13 +117,12 @@ class StepSizeChoiceTest {
 
   private double choose(TrialPlan plan, DoubleUnaryOperator lossOfRate) {
     StepSizeChoice choice =
-        new StepSizeChoice(
-            (run, seed) -> {
-              double rate = rate(run.overrides().get(run.overrides().size() - 1));
-              tried.add(rate);
-              seeds.add(seed);
-              return lossOfRate.applyAsDouble(rate);
-            });
+        new StepSizeChoice((run, seed) -> {
+          double rate = rate(run.overrides().get(run.overrides().size() - 1));
+          tried.add(rate);
+          seeds.add(seed);
+          return lossOfRate.applyAsDouble(rate);
+        });
     return rate(choice.of(plan));
   }
 

@@ -258,15 +258,14 @@ public final class AlgorithmSpec {
    */
   public AlgorithmSettings configure(Map<String, String> given) {
     Map<String, Double> numbers = new HashMap<>();
-    given.forEach(
-        (key, text) -> {
-          try {
-            parseInto(numbers, key, text);
-          } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                "algorithm.%s = %s: %s".formatted(key, text, e.getMessage()), e);
-          }
-        });
+    given.forEach((key, text) -> {
+      try {
+        parseInto(numbers, key, text);
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(
+            "algorithm.%s = %s: %s".formatted(key, text, e.getMessage()), e);
+      }
+    });
     String mixing = given.getOrDefault("mixing", RobustRules.NONE);
     String compression = given.getOrDefault("compression", AUTO);
     List<AlgorithmSettings.Value> values = new ArrayList<>();

@@ -38,14 +38,13 @@ final class Krum extends WeighedMixing {
     }
     int near = count - 2 - Math.min(byzantine, (count - FEWEST) / 2);
     return IntStream.range(0, count)
-        .mapToDouble(
-            model ->
-                IntStream.range(0, count)
-                    .filter(other -> other != model)
-                    .mapToDouble(other -> models.squared(model, other))
-                    .sorted()
-                    .limit(near)
-                    .sum())
+        .mapToDouble(model ->
+            IntStream.range(0, count)
+                .filter(other -> other != model)
+                .mapToDouble(other -> models.squared(model, other))
+                .sorted()
+                .limit(near)
+                .sum())
         .toArray();
   }
 }

@@ -54,9 +54,8 @@ public final class RobustRules {
     int defaultValue = isRobust(text) ? 1 : 0;
     int byzantine = parts.length == 1 ? defaultValue : byzantine(text, parts[1]);
     RobustRule rule = maker.apply(byzantine);
-    return Optional.of(
-        (theta, others, weights) ->
-            others.size() > byzantine ? rule.mix(theta, others, weights) : new BitSet());
+    return Optional.of((theta, others, weights) ->
+        others.size() > byzantine ? rule.mix(theta, others, weights) : new BitSet());
   }
 
   private static int byzantine(String text, String number) {

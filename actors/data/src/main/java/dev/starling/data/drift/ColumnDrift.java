@@ -31,17 +31,15 @@ final class ColumnDrift {
             new Share(now.missing(), now.rows()),
             new Share(known.missing(), known.rows()),
             "are missing")
-        .or(
-            () ->
-                rise(
-                    new Share(now.others(), now.rows()),
-                    new Share(known.others(), known.rows()),
-                    now.column().isPooled() ? "are rare, new or missing" : "are new or missing"))
+        .or(() ->
+            rise(
+                new Share(now.others(), now.rows()),
+                new Share(known.others(), known.rows()),
+                now.column().isPooled() ? "are rare, new or missing" : "are new or missing"))
         .or(() -> outsideRange(now, known))
-        .or(
-            () ->
-                rise(new Share(now.zeros(), now.rows() - now.missing()), zerosBefore, "are 0")
-                    .filter(any -> zerosBefore.value() < RARE_ZEROS));
+        .or(() ->
+            rise(new Share(now.zeros(), now.rows() - now.missing()), zerosBefore, "are 0")
+                .filter(any -> zerosBefore.value() < RARE_ZEROS));
   }
 
   private static Optional<String> rise(Share now, Share before, String what) {

@@ -68,22 +68,20 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
     IntStream.Builder counts = IntStream.builder();
     this.takesWeights = takesWeights;
     this.file = file;
-    forEachLine(
-        (line, number) -> {
-          size = Math.addExact(size, 1);
-          int count = nonZeros(line, firstKept, lastKept);
-          counts.add(count);
-          allNonZeros += count;
-          // Each sample has its count, its target and its non-zeros in memory at least.
-          TableLimits.requireFirstRows(
-              file.name(), file.scannedLines(), size, 2L * size + allNonZeros);
-          hasWeights |= !Double.isNaN(line.weight());
-          labelTexts.add(line.label(), number);
-          if (line.size() > 0) {
-            first = Math.min(first, line.index(0));
-            last = Math.max(last, line.index(line.size() - 1));
-          }
-        });
+    forEachLine((line, number) -> {
+      size = Math.addExact(size, 1);
+      int count = nonZeros(line, firstKept, lastKept);
+      counts.add(count);
+      allNonZeros += count;
+      // Each sample has its count, its target and its non-zeros in memory at least.
+      TableLimits.requireFirstRows(file.name(), file.scannedLines(), size, 2L * size + allNonZeros);
+      hasWeights |= !Double.isNaN(line.weight());
+      labelTexts.add(line.label(), number);
+      if (line.size() > 0) {
+        first = Math.min(first, line.index(0));
+        last = Math.max(last, line.index(line.size() - 1));
+      }
+    });
     if (size == 0) {
       throw new DataException(file.name() + " is empty; at least one sample is needed");
     }
@@ -196,21 +194,20 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
     int width = last - first + 1;
     List<double[]> rows = new ArrayList<>();
     int[] sample = {0};
-    forEachSparse(
-        (features, values, count, target) -> {
-          if (isWanted.test(sample[0]++)) {
-            double[] row = new double[width + 1];
-            for (int i = 0; i < count; i++) {
-              row[features[i]] = values[i];
-            }
-            row[width] = target;
-            rows.add(row);
-          }
-          if (rows.size() == ColumnBlock.maxRows(width) || sample[0] == size) {
-            sink.accept(blockOf(List.copyOf(rows), width));
-            rows.clear();
-          }
-        });
+    forEachSparse((features, values, count, target) -> {
+      if (isWanted.test(sample[0]++)) {
+        double[] row = new double[width + 1];
+        for (int i = 0; i < count; i++) {
+          row[features[i]] = values[i];
+        }
+        row[width] = target;
+        rows.add(row);
+      }
+      if (rows.size() == ColumnBlock.maxRows(width) || sample[0] == size) {
+        sink.accept(blockOf(List.copyOf(rows), width));
+        rows.clear();
+      }
+    });
   }
 
   /**
@@ -247,17 +244,16 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
   public void forEachSparse(SparseSamples.Sink sink) {
     int[] features = new int[Arrays.stream(nonZeros).max().orElse(0)];
     double[] values = new double[features.length];
-    forEachLine(
-        (line, number) -> {
-          int count = 0;
-          for (int i = 0; i < line.size(); i++) {
-            if (isKept(line, i, first, last)) {
-              features[count] = line.index(i) - first;
-              values[count++] = line.value(i);
-            }
-          }
-          sink.accept(features, values, count, labels.of(line.label(), number));
-        });
+    forEachLine((line, number) -> {
+      int count = 0;
+      for (int i = 0; i < line.size(); i++) {
+        if (isKept(line, i, first, last)) {
+          features[count] = line.index(i) - first;
+          values[count++] = line.value(i);
+        }
+      }
+      sink.accept(features, values, count, labels.of(line.label(), number));
+    });
   }
 
   @Override

@@ -73,11 +73,10 @@ record CellReader(ValueType type, ToIntBiFunction<ValuesReader, ColumnBuilder> e
     }
     if (logical instanceof TimeLogicalTypeAnnotation time) {
       ChronoUnit unit = ChronoUnit.valueOf(time.getUnit().name());
-      return ofText(
-          in ->
-              LocalTime.MIDNIGHT
-                  .plus(whole.applyAsLong(in), unit)
-                  .format(DateTimeFormatter.ISO_LOCAL_TIME));
+      return ofText(in ->
+          LocalTime.MIDNIGHT
+              .plus(whole.applyAsLong(in), unit)
+              .format(DateTimeFormatter.ISO_LOCAL_TIME));
     }
     if (logical instanceof IntervalLogicalTypeAnnotation && readsIntervals) {
       return ofBits(ValueType.INTEGER, in -> intervalMs(bytes(in)));

@@ -227,14 +227,13 @@ public final class ParquetFile {
   }
 
   private ParquetFileReader open() {
-    return decode(
-        () ->
-            ParquetFileReader.open(
-                input,
-                ParquetReadOptions.builder(new PlainParquetConfiguration())
-                    .withCodecFactory(new PageCodecs())
-                    .usePageChecksumVerification(true)
-                    .build()));
+    return decode(() ->
+        ParquetFileReader.open(
+            input,
+            ParquetReadOptions.builder(new PlainParquetConfiguration())
+                .withCodecFactory(new PageCodecs())
+                .usePageChecksumVerification(true)
+                .build()));
   }
 
   private static String nameOf(ColumnDescriptor column) {
@@ -274,11 +273,10 @@ public final class ParquetFile {
   /** Returns the positions of pandas' categories, and optionally of those of Arrow and Polars. */
   public Set<Integer> categorical(boolean ofArrow) {
     WriterMetadata writer = footer.writer;
-    return positionsOf(
-        column ->
-            !writer.indices.contains(column)
-                && (writer.pandasCategories.contains(column)
-                    || (ofArrow && writer.arrowCategories.contains(column))));
+    return positionsOf(column ->
+        !writer.indices.contains(column)
+            && (writer.pandasCategories.contains(column)
+                || (ofArrow && writer.arrowCategories.contains(column))));
   }
 
   private Set<Integer> positionsOf(Predicate<String> isWanted) {
@@ -310,25 +308,24 @@ public final class ParquetFile {
   /** Returns the distinct lengths in the first rows in which a vector has elements. */
   public List<Integer> lengthsOf(String vector) {
     List<Integer> found = new ArrayList<>();
-    return decode(
-        () -> {
-          try (ParquetFileReader reader = open()) {
-            reader.setRequestedSchema(footer.vectors.get(vector));
-            for (int group = 0; group < rowGroups() && found.size() < PROBED_ROWS; group++) {
-              if (footer.rowsOfGroups[group] > 0) {
-                try (PageReadStore pages = reader.readRowGroup(group)) {
-                  VectorDecoder rows = new VectorDecoder(footer.vectors.get(vector), pages);
-                  IntStream.generate(rows::next)
-                      .limit(pages.getRowCount())
-                      .filter(length -> length > 0)
-                      .limit(PROBED_ROWS)
-                      .forEach(found::add);
-                }
-              }
+    return decode(() -> {
+      try (ParquetFileReader reader = open()) {
+        reader.setRequestedSchema(footer.vectors.get(vector));
+        for (int group = 0; group < rowGroups() && found.size() < PROBED_ROWS; group++) {
+          if (footer.rowsOfGroups[group] > 0) {
+            try (PageReadStore pages = reader.readRowGroup(group)) {
+              VectorDecoder rows = new VectorDecoder(footer.vectors.get(vector), pages);
+              IntStream.generate(rows::next)
+                  .limit(pages.getRowCount())
+                  .filter(length -> length > 0)
+                  .limit(PROBED_ROWS)
+                  .forEach(found::add);
             }
-            return found.stream().distinct().toList();
           }
-        });
+        }
+        return found.stream().distinct().toList();
+      }
+    });
   }
 
   public long rows() {
@@ -382,10 +379,9 @@ public final class ParquetFile {
     long[] rowsOfGroups = footer.rowsOfGroups;
     List<String> vectors =
         lengths.keySet().stream()
-            .filter(
-                vector ->
-                    IntStream.range(startOf(vector), startOf(vector) + lengths.get(vector))
-                        .anyMatch(selection.columns()))
+            .filter(vector ->
+                IntStream.range(startOf(vector), startOf(vector) + lengths.get(vector))
+                    .anyMatch(selection.columns()))
             .toList();
     int width = names().size();
     long rowsBefore = Arrays.stream(rowsOfGroups, 0, selection.fromSlice()).sum();
@@ -401,10 +397,9 @@ public final class ParquetFile {
         try (PageReadStore pages = decode(() -> reader.readRowGroup(group))) {
           ColumnDecoder[] decoders = new ColumnDecoder[width];
           Map<String, VectorDecoder> lists = new LinkedHashMap<>();
-          vectors.forEach(
-              vector ->
-                  lists.put(
-                      vector, decode(() -> new VectorDecoder(footer.vectors.get(vector), pages))));
+          vectors.forEach(vector ->
+              lists.put(
+                  vector, decode(() -> new VectorDecoder(footer.vectors.get(vector), pages))));
           Parallel.forEach(
               used.length,
               i -> decoders[used[i]] = decode(() -> decoder(pages, columns.get(used[i]))));
@@ -479,22 +474,20 @@ public final class ParquetFile {
             throw cell.in(name, lines, nameOf(columns.get(i)));
           }
         });
-    lists.forEach(
-        (vector, decoder) -> {
-          double[][] elements = nextElements(vector, decoder, rowsBefore, rows);
-          ValueType type = VectorDecoder.typeOf(footer.vectors.get(vector));
-          int start = startOf(vector);
-          Parallel.forEach(
-              elements.length,
-              i -> {
-                ColumnBuilder column =
-                    new ColumnBuilder(type, selection.numbers(), wanted.length, 0);
-                for (int row : wanted) {
-                  column.add(column.entryOfNumber(elements[i][row]));
-                }
-                cells[start + i] = column.build();
-              });
-        });
+    lists.forEach((vector, decoder) -> {
+      double[][] elements = nextElements(vector, decoder, rowsBefore, rows);
+      ValueType type = VectorDecoder.typeOf(footer.vectors.get(vector));
+      int start = startOf(vector);
+      Parallel.forEach(
+          elements.length,
+          i -> {
+            ColumnBuilder column = new ColumnBuilder(type, selection.numbers(), wanted.length, 0);
+            for (int row : wanted) {
+              column.add(column.entryOfNumber(elements[i][row]));
+            }
+            cells[start + i] = column.build();
+          });
+    });
     return ColumnBlock.of(lines, cells.length, i -> cells[i]);
   }
 
@@ -509,17 +502,16 @@ public final class ParquetFile {
   private double[][] nextElements(String vector, VectorDecoder decoder, long rowsBefore, int rows) {
     double[][] elements = new double[lengths.get(vector)][rows];
     IntStream.range(0, rows)
-        .forEach(
-            row -> {
-              int length = decode(() -> decoder.next(elements, row));
-              if (length != 0 && length != elements.length) {
-                long line = rowsBefore + 1 + row;
-                throw new DataException(
-                        "%s: row %d has %d elements in '%s' instead of %d; pad the lists to one length, or exclude them with --without"
-                            .formatted(name, line, length, vector, elements.length))
-                    .sharing("row %d has a list of another length; all rows need the same", line);
-              }
-            });
+        .forEach(row -> {
+          int length = decode(() -> decoder.next(elements, row));
+          if (length != 0 && length != elements.length) {
+            long line = rowsBefore + 1 + row;
+            throw new DataException(
+                    "%s: row %d has %d elements in '%s' instead of %d; pad the lists to one length, or exclude them with --without"
+                        .formatted(name, line, length, vector, elements.length))
+                .sharing("row %d has a list of another length; all rows need the same", line);
+          }
+        });
     return elements;
   }
 

@@ -44,18 +44,17 @@ final class VectorDecoder {
       }
     }
     Map<String, List<ColumnDescriptor>> vectors = new LinkedHashMap<>();
-    numbers.forEach(
-        (name, column) -> {
-          String struct = name.substring(0, Math.max(0, name.lastIndexOf('.')));
-          List<ColumnDescriptor> ofSpark =
-              Stream.of(".values", ".indices", ".size", ".type")
-                  .map(field -> numbers.get(struct + field))
-                  .toList();
-          boolean isSpark = ofSpark.stream().allMatch(Objects::nonNull);
-          if (column.getMaxRepetitionLevel() == 1) {
-            vectors.put(isSpark ? struct : name, isSpark ? ofSpark : List.of(column));
-          }
-        });
+    numbers.forEach((name, column) -> {
+      String struct = name.substring(0, Math.max(0, name.lastIndexOf('.')));
+      List<ColumnDescriptor> ofSpark =
+          Stream.of(".values", ".indices", ".size", ".type")
+              .map(field -> numbers.get(struct + field))
+              .toList();
+      boolean isSpark = ofSpark.stream().allMatch(Objects::nonNull);
+      if (column.getMaxRepetitionLevel() == 1) {
+        vectors.put(isSpark ? struct : name, isSpark ? ofSpark : List.of(column));
+      }
+    });
     return vectors;
   }
 

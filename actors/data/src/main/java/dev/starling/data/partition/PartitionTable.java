@@ -39,11 +39,9 @@ final class PartitionTable {
     clientColumns =
         partitions.clientNames().stream()
             .limit(LEARNERS_MAX)
-            .mapToInt(
-                name ->
-                    Math.max(
-                        NAME_HEADING.length(),
-                        TextCell.width(TextCell.cut(name, NAME_COLUMNS_MAX))))
+            .mapToInt(name ->
+                Math.max(
+                    NAME_HEADING.length(), TextCell.width(TextCell.cut(name, NAME_COLUMNS_MAX))))
             .max()
             .orElse(0);
     widths = widths(clientColumns == 0 ? columns : columns - clientColumns - 1);

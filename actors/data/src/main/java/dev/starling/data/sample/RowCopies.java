@@ -146,18 +146,15 @@ public final class RowCopies {
   private static boolean areCommon(IntStream rows, IntPredicate isCopied, int[] classes) {
     int[] sizes = new int[count(classes)];
     int[] copied = new int[sizes.length];
-    rows.forEach(
-        row -> {
-          sizes[classes[row]]++;
-          copied[classes[row]] += isCopied.test(row) ? 1 : 0;
-        });
+    rows.forEach(row -> {
+      sizes[classes[row]]++;
+      copied[classes[row]] += isCopied.test(row) ? 1 : 0;
+    });
     return Arrays.stream(copied).sum()
             >= Math.max(MIN_COPIED_ROWS, COMMON_SHARE * Arrays.stream(sizes).sum())
         || IntStream.range(0, sizes.length)
-            .anyMatch(
-                label ->
-                    copied[label]
-                        >= Math.max(MIN_COPIED_ROWS, COMMON_SHARE_OF_CLASS * sizes[label]));
+            .anyMatch(label ->
+                copied[label] >= Math.max(MIN_COPIED_ROWS, COMMON_SHARE_OF_CLASS * sizes[label]));
   }
 
   /**
@@ -194,17 +191,16 @@ public final class RowCopies {
         (row, column, code) ->
             columns.computeIfAbsent(column, any -> LongStream.builder()).add(code));
     Map<Integer, Double> chances = new TreeMap<>();
-    columns.forEach(
-        (column, codes) -> {
-          int[] values = numbered(codes.build().toArray());
-          int[] counts = new int[values.length];
-          double pairs = 0;
-          for (int value : values) {
-            pairs += 2 * counts[value]++ + 1; // (n + 1)² − n²
-          }
-          double leftOut = size - values.length;
-          chances.put(column, (pairs + leftOut * leftOut) / size / size);
-        });
+    columns.forEach((column, codes) -> {
+      int[] values = numbered(codes.build().toArray());
+      int[] counts = new int[values.length];
+      double pairs = 0;
+      for (int value : values) {
+        pairs += 2 * counts[value]++ + 1; // (n + 1)² − n²
+      }
+      double leftOut = size - values.length;
+      chances.put(column, (pairs + leftOut * leftOut) / size / size);
+    });
     return chances;
   }
 

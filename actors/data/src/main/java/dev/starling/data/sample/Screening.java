@@ -36,11 +36,10 @@ public record Screening(DataSet validation, DataSet test, List<String> warnings)
     DataSet train = data.train();
     List<String> warnings = new ArrayList<>();
     Outliers.ofTarget(train, train, data.schema(), Outliers.OF_TRAINING)
-        .ifPresent(
-            found ->
-                warnings.add(
-                    "the training set has %s, which dominates the training loss; correct or remove such rows"
-                        .formatted(found.describe())));
+        .ifPresent(found ->
+            warnings.add(
+                "the training set has %s, which dominates the training loss; correct or remove such rows"
+                    .formatted(found.describe())));
     DataSet validation = data.validation();
     if (isValidationSeparate) {
       validation = validationWithoutCopies(validation, train, warnings);

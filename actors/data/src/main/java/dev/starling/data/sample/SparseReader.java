@@ -36,15 +36,14 @@ record SparseReader(String name, SparseSamples samples, byte[] partOf) {
     double[] largest = new double[plain.features()];
     Moments ofTargets = new Moments();
     int[] row = {0};
-    samples.forEachSparse(
-        (features, values, count, target) -> {
-          if (isFitted.test(partOf[row[0]++])) {
-            for (int i = 0; i < count; i++) {
-              largest[features[i]] = Math.max(largest[features[i]], Math.abs(values[i]));
-            }
-            ofTargets.add(target);
-          }
-        });
+    samples.forEachSparse((features, values, count, target) -> {
+      if (isFitted.test(partOf[row[0]++])) {
+        for (int i = 0; i < count; i++) {
+          largest[features[i]] = Math.max(largest[features[i]], Math.abs(values[i]));
+        }
+        ofTargets.add(target);
+      }
+    });
     Arrays.setAll(
         largest,
         i -> largest[i] == 0 || (largest[i] >= SMALLEST_KEPT && largest[i] <= 1) ? 1 : largest[i]);
@@ -80,18 +79,17 @@ record SparseReader(String name, SparseSamples samples, byte[] partOf) {
     List<Scale> scales = schema.scales();
     int[] next = new int[sizes.length];
     int[] row = {0};
-    samples.forEachSparse(
-        (features, values, count, target) -> {
-          int part = partOf[row[0]++];
-          int at = next[part]++;
-          int start = starts[part][at];
-          System.arraycopy(features, 0, columns[part], start, count);
-          for (int i = 0; i < count; i++) {
-            scaled[part][start + i] = scales.get(features[i]).apply(values[i]);
-          }
-          starts[part][at + 1] = start + count;
-          targets[part][at] = schema.target().scale().apply(target);
-        });
+    samples.forEachSparse((features, values, count, target) -> {
+      int part = partOf[row[0]++];
+      int at = next[part]++;
+      int start = starts[part][at];
+      System.arraycopy(features, 0, columns[part], start, count);
+      for (int i = 0; i < count; i++) {
+        scaled[part][start + i] = scales.get(features[i]).apply(values[i]);
+      }
+      starts[part][at + 1] = start + count;
+      targets[part][at] = schema.target().scale().apply(target);
+    });
     SparseRows[] parts = new SparseRows[sizes.length];
     Arrays.setAll(parts, i -> new SparseRows(scales.size(), starts[i], columns[i], scaled[i]));
     return parts;

@@ -35,11 +35,10 @@ public enum SplitKey {
 
   /** Returns the key of each entry, without printing typed times as text. */
   public double[] of(Column cells, long seed, ReadingVersion reading) {
-    return cells.perEntry(
-        entry ->
-            this == GROUP || this == NUMBER
-                ? of(cells.text(entry), seed, reading)
-                : cells.epochSeconds(entry, order(), reading));
+    return cells.perEntry(entry ->
+        this == GROUP || this == NUMBER
+            ? of(cells.text(entry), seed, reading)
+            : cells.epochSeconds(entry, order(), reading));
   }
 
   private DateOrder order() {

@@ -138,10 +138,9 @@ final class ColumnValues {
     if (counts.size() > 0 && (column.isCategorical() || counts.size() <= maxClasses)) {
       Set<Double> common = minCount.common(row -> ofRow[row]);
       counts.mostFrequent(minCount.min(), ColumnStatistics.MAX_CATEGORIES).stream()
-          .filter(
-              name ->
-                  common.contains(
-                      column.isCategorical() ? counts.find(name) : Double.parseDouble(name)))
+          .filter(name ->
+              common.contains(
+                  column.isCategorical() ? counts.find(name) : Double.parseDouble(name)))
           .forEach(name -> frequent.put(name, counts.count(counts.find(name))));
     }
     Moments released = hasMoments ? releasedMoments(frequent, minCount) : null;

@@ -84,24 +84,22 @@ public final class SchemaMerge {
 
   private List<FeatureColumn> columns() {
     Map<String, Map<String, ColumnStatistics>> byColumn = new LinkedHashMap<>();
-    sites.forEach(
-        (site, statistics) -> {
-          for (ColumnStatistics column : statistics.features()) {
-            byColumn.computeIfAbsent(column.name(), name -> new TreeMap<>()).put(site, column);
-          }
-        });
+    sites.forEach((site, statistics) -> {
+      for (ColumnStatistics column : statistics.features()) {
+        byColumn.computeIfAbsent(column.name(), name -> new TreeMap<>()).put(site, column);
+      }
+    });
     sites.values().forEach(site -> site.withheld().forEach(byColumn::remove));
     List<FeatureColumn> columns = new ArrayList<>();
-    byColumn.forEach(
-        (name, bySite) -> {
-          if (bySite.size() >= Math.min(2, sites.size())) {
-            column(name, ofCommonType(bySite)).ifPresent(columns::add);
-          } else {
-            warn(
-                bySite.keySet().iterator().next(),
-                "columns that no other site has are left out; map other names in site.conf");
-          }
-        });
+    byColumn.forEach((name, bySite) -> {
+      if (bySite.size() >= Math.min(2, sites.size())) {
+        column(name, ofCommonType(bySite)).ifPresent(columns::add);
+      } else {
+        warn(
+            bySite.keySet().iterator().next(),
+            "columns that no other site has are left out; map other names in site.conf");
+      }
+    });
     return columns;
   }
 
@@ -114,17 +112,16 @@ public final class SchemaMerge {
                     type -> bySite.values().stream().filter(each -> each.type() == type).count()))
             .orElseThrow();
     Map<String, ColumnStatistics> alike = new TreeMap<>();
-    bySite.forEach(
-        (site, column) -> {
-          if (column.type() == common) {
-            alike.put(site, column);
-          } else {
-            warn(
-                site,
-                "column '%s' is %s here, but %s at other sites; map its values in site.conf"
-                    .formatted(column.name(), describe(column.type()), describe(common)));
-          }
-        });
+    bySite.forEach((site, column) -> {
+      if (column.type() == common) {
+        alike.put(site, column);
+      } else {
+        warn(
+            site,
+            "column '%s' is %s here, but %s at other sites; map its values in site.conf"
+                .formatted(column.name(), describe(column.type()), describe(common)));
+      }
+    });
     return alike;
   }
 
@@ -171,15 +168,13 @@ public final class SchemaMerge {
   /** A column with one category at a site, such as the site's name, is meant to differ. */
   private void warnIfCodedDifferently(String site, Map<String, ColumnStatistics> bySite) {
     Set<String> others = new HashSet<>();
-    bySite.forEach(
-        (other, column) ->
-            others.addAll(other.equals(site) ? Set.of() : Spellings.of(column).folded()));
+    bySite.forEach((other, column) ->
+        others.addAll(other.equals(site) ? Set.of() : Spellings.of(column).folded()));
     ColumnStatistics own = bySite.get(site);
     long surplus =
         own.categories().entrySet().stream()
-            .mapToLong(
-                each ->
-                    each.getValue() * (others.contains(SchemaCheck.folded(each.getKey())) ? -1 : 1))
+            .mapToLong(each ->
+                each.getValue() * (others.contains(SchemaCheck.folded(each.getKey())) ? -1 : 1))
             .sum();
     if (own.categories().size() > 1 && !others.isEmpty() && surplus > 0) {
       warn(
@@ -224,10 +219,8 @@ public final class SchemaMerge {
       return folded.size() == rows.size()
           && other.folded.size() == other.rows.size()
           && rows.keySet().stream()
-              .anyMatch(
-                  own ->
-                      !other.rows.containsKey(own)
-                          && other.folded.contains(SchemaCheck.folded(own)));
+              .anyMatch(own ->
+                  !other.rows.containsKey(own) && other.folded.contains(SchemaCheck.folded(own)));
     }
   }
 
@@ -253,23 +246,21 @@ public final class SchemaMerge {
     Moments all =
         ColumnSummary.merged(bySite.values().stream().map(ColumnStatistics::summary)).moments();
     Map<String, Scale> varying = new TreeMap<>();
-    bySite.forEach(
-        (site, column) -> {
-          Scale own = column.summary().moments().scale();
-          if (own.deviation() > 0 && column.type() == ColumnType.NUMERIC) {
-            varying.put(site, own);
-          }
-        });
-    varying.forEach(
-        (site, own) -> {
-          long far = varying.values().stream().filter(other -> areFar(own, other)).count();
-          if (2 * far > varying.size() - 1) {
-            warn(
-                site,
-                "column '%s' is far from the other sites' values; if its unit differs, map it in site.conf"
-                    .formatted(bySite.get(site).name()));
-          }
-        });
+    bySite.forEach((site, column) -> {
+      Scale own = column.summary().moments().scale();
+      if (own.deviation() > 0 && column.type() == ColumnType.NUMERIC) {
+        varying.put(site, own);
+      }
+    });
+    varying.forEach((site, own) -> {
+      long far = varying.values().stream().filter(other -> areFar(own, other)).count();
+      if (2 * far > varying.size() - 1) {
+        warn(
+            site,
+            "column '%s' is far from the other sites' values; if its unit differs, map it in site.conf"
+                .formatted(bySite.get(site).name()));
+      }
+    });
     if (!Double.isFinite(all.squaredDeviations())) {
       throw refusal("the sites' values are too large to be scaled");
     }

@@ -31,10 +31,9 @@ public record SiteStatistics(
   /** Returns a line for each withheld column. */
   public List<String> warnings() {
     return withheld.stream()
-        .map(
-            name ->
-                "column '%s' may identify persons, and is left out; if it is an ordinary category, list it by name under columns in site.conf, and map a name like patient to another"
-                    .formatted(name))
+        .map(name ->
+            "column '%s' may identify persons, and is left out; if it is an ordinary category, list it by name under columns in site.conf, and map a name like patient to another"
+                .formatted(name))
         .toList();
   }
 

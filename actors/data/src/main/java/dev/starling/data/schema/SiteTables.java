@@ -81,11 +81,10 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
                   rules.isFeature().and(name -> !name.equals(target)), categorical));
       HoldOutColumn heldBy = rules.heldBy();
       // Unlike the id of a group, a time is a useful feature of unseen rows.
-      columns.removeIf(
-          column ->
-              column.name().equals(heldBy.name())
-                  && heldBy.kind() != HoldOutColumn.Kind.TIME
-                  && (heldBy.kind() == HoldOutColumn.Kind.GROUP || !column.isTime()));
+      columns.removeIf(column ->
+          column.name().equals(heldBy.name())
+              && heldBy.kind() != HoldOutColumn.Kind.TIME
+              && (heldBy.kind() == HoldOutColumn.Kind.GROUP || !column.isTime()));
       columns.add(targetColumn);
       // Statistics over the rows that have a target would differ between two targets, and their
       // difference would be the rows that lack one of them.
@@ -95,10 +94,9 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
           new MinCount(RowCopies.numbered(table.codes(persons, new BitSet())), rules.minCount());
       List<String> withheld =
           values.stream()
-              .filter(
-                  each ->
-                      each.column().name().equals(persons)
-                          || (!rules.isListed().test(each.column().name()) && each.mayIdentify()))
+              .filter(each ->
+                  each.column().name().equals(persons)
+                      || (!rules.isListed().test(each.column().name()) && each.mayIdentify()))
               .map(each -> each.column().name())
               .toList();
       if (withheld.contains(target)) {
@@ -152,9 +150,8 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
           reading(
               "train", trainFile, () -> checkTrain(train, schema, columns.minCount(), warnings));
       Optional<RowGroups.Rows> testRows =
-          testFile.map(
-              file ->
-                  reading("test", file, () -> checkTest(test, schema, train.names(), warnings)));
+          testFile.map(file ->
+              reading("test", file, () -> checkTest(test, schema, train.names(), warnings)));
       return new SiteData(
           encoded("train", trainFile, trainRows),
           testRows.map(rows -> encoded("test", testFile.get(), rows)),

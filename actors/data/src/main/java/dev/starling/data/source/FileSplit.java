@@ -281,9 +281,8 @@ final class FileSplit {
     }
     return Optional.ofNullable(groups)
         .flatMap(together -> StratifiedHoldOut.keeping(given, drawn, together))
-        .or(
-            () ->
-                StratifiedHoldOut.keeping(given, drawn, IntStream.range(0, rows.length).toArray()))
+        .or(() ->
+            StratifiedHoldOut.keeping(given, drawn, IntStream.range(0, rows.length).toArray()))
         .orElse(drawn);
   }
 

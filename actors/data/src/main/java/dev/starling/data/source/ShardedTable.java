@@ -341,13 +341,11 @@ public final class ShardedTable {
   private DataSplit sample(SplitPoints cuts, DataSchema schema, IntFunction<List<byte[]>> blocks) {
     List<DataSetBuilder> sets =
         IntStream.range(0, SETS.size())
-            .mapToObj(
-                set ->
-                    new DataSetBuilder(
-                        scanOf(set, cuts, schema).name()
-                            + (hasOwnFile(set) ? "" : " " + SETS.get(set)),
-                        schema,
-                        0))
+            .mapToObj(set ->
+                new DataSetBuilder(
+                    scanOf(set, cuts, schema).name() + (hasOwnFile(set) ? "" : " " + SETS.get(set)),
+                    schema,
+                    0))
             .toList();
     for (int file = 0; file < SETS.size(); file++) {
       if (file == StratifiedHoldOut.TRAIN || hasOwnFile(file)) {

@@ -110,9 +110,8 @@ public final class UnusedData {
     used.add(HoldOutColumn.parse(source.option(FileSplit.HOLDOUT_BY)).name());
     Stream.of("target", "sample-weights", FileSplit.BY).map(source::option).forEach(used::add);
     return IntStream.range(0, header.size())
-        .filter(
-            column ->
-                !used.contains(header.get(column)) && !used.contains(Integer.toString(column + 1)))
+        .filter(column ->
+            !used.contains(header.get(column)) && !used.contains(Integer.toString(column + 1)))
         .mapToObj(column -> quoted(header.get(column)))
         .toList();
   }

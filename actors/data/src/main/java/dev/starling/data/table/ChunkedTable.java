@@ -207,10 +207,9 @@ public final class ChunkedTable {
         known != null
             ? ColumnMatch.of(name(), format, options, schema).encoders()
             : schema.columns().stream()
-                .map(
-                    column ->
-                        ColumnEncoder.of(
-                            names.indexOf(column.name()), column, numbers, options.reading()))
+                .map(column ->
+                    ColumnEncoder.of(
+                        names.indexOf(column.name()), column, numbers, options.reading()))
                 .toList();
     Labels labels = Labels.known(name(), format.describe(target), schema.target(), numbers);
     CompactRows rows = new CompactRows(schema);
@@ -247,9 +246,8 @@ public final class ChunkedTable {
           format,
           selection,
           work,
-          sink.andThen(
-              (block, result) ->
-                  LoadProgress.report(expectedRows * chunk / chunks() + rows.sum(), expectedRows)));
+          sink.andThen((block, result) ->
+              LoadProgress.report(expectedRows * chunk / chunks() + rows.sum(), expectedRows)));
     } catch (DataException error) {
       throw input.withOwnRows(error);
     }

@@ -199,20 +199,19 @@ public final class JoinedTable extends TableInput {
       table
           .notes()
           .forEach(note -> notes.add(new Note(own.path + ": " + note.text(), note.isWarning())));
-      table.forEachBlock(
-          block -> {
-            requireWholeRows(own.path, own.format, block);
-            List<Column> cells = new ArrayList<>();
-            for (int place : own.places) {
-              cells.add(block.column(place));
-            }
-            if (own.format.decimalComma()) {
-              UnaryOperator<String> withPoint = cell -> withDecimalPoint(cell, table.numbers());
-              cells.replaceAll(column -> column.mapped(withPoint, selection.numbers()));
-            }
-            cells.add(Column.repeating(own.client, block.rows(), selection.numbers()));
-            sink.accept(joined(own.path, block.lines(), cells, own.isTest));
-          });
+      table.forEachBlock(block -> {
+        requireWholeRows(own.path, own.format, block);
+        List<Column> cells = new ArrayList<>();
+        for (int place : own.places) {
+          cells.add(block.column(place));
+        }
+        if (own.format.decimalComma()) {
+          UnaryOperator<String> withPoint = cell -> withDecimalPoint(cell, table.numbers());
+          cells.replaceAll(column -> column.mapped(withPoint, selection.numbers()));
+        }
+        cells.add(Column.repeating(own.client, block.rows(), selection.numbers()));
+        sink.accept(joined(own.path, block.lines(), cells, own.isTest));
+      });
     }
   }
 

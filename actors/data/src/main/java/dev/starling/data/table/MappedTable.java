@@ -121,12 +121,11 @@ public final class MappedTable implements AutoCloseable {
     // An agreed name refers to the mapped column, even if the table has a column of that name.
     names.replaceAll(name -> mappings.containsKey(name) ? "" : name);
     Map<Integer, ColumnMapping> byPosition = new HashMap<>();
-    mappings.forEach(
-        (name, mapping) -> {
-          int position = positionOf(mapping.from(), file.name(), own);
-          names.set(position, name);
-          byPosition.put(position, mapping);
-        });
+    mappings.forEach((name, mapping) -> {
+      int position = positionOf(mapping.from(), file.name(), own);
+      names.set(position, name);
+      byPosition.put(position, mapping);
+    });
     IntPredicate used = column -> isUsed.test(names.get(column));
     UnaryOperator<ColumnBlock> translation =
         block -> block.withColumns(i -> mapped(block.column(i), byPosition.get(i)));
@@ -170,12 +169,11 @@ public final class MappedTable implements AutoCloseable {
         SplitWarnings.PERSON.asMatchPredicate().and(name -> !isAmbiguous(name));
     return Stream.of(isPerson, SplitWarnings.IDENTIFIER.asMatchPredicate().and(isCategory.negate()))
         .flatMap(isNamed -> names().stream().filter(isNamed))
-        .filter(
-            name -> {
-              int[] groups = RowCopies.numbered(codes(name, new BitSet()));
-              return RelatedRows.areMany(name, groups)
-                  && (isPerson.test(name) || RelatedRows.repeat(groups));
-            })
+        .filter(name -> {
+          int[] groups = RowCopies.numbered(codes(name, new BitSet()));
+          return RelatedRows.areMany(name, groups)
+              && (isPerson.test(name) || RelatedRows.repeat(groups));
+        })
         .findFirst()
         .orElse("");
   }
@@ -192,12 +190,11 @@ public final class MappedTable implements AutoCloseable {
     return names().stream()
         .filter(name -> name.equals(persons) || (!isCategory.test(name) && hasFewPersons(name)))
         .max(Comparator.comparingInt(SplitWarnings::personRank).thenComparingInt(values))
-        .or(
-            () ->
-                names().stream()
-                    .filter(isCandidate.and(isCategory.negate()))
-                    .filter(this::mayBeNames)
-                    .findFirst())
+        .or(() ->
+            names().stream()
+                .filter(isCandidate.and(isCategory.negate()))
+                .filter(this::mayBeNames)
+                .findFirst())
         .orElse("");
   }
 
@@ -277,9 +274,8 @@ public final class MappedTable implements AutoCloseable {
       return cells
           .times()
           .result(table.options().dates(), table.name(), format.describe(position))
-          .map(
-              times ->
-                  ColumnEncoder.ofNumbers(position, name, times.features(), numbers).unfitted())
+          .map(times ->
+              ColumnEncoder.ofNumbers(position, name, times.features(), numbers).unfitted())
           .orElse(categoricalColumn(name));
     } catch (DataException error) {
       throw error.sharing(
@@ -356,30 +352,29 @@ public final class MappedTable implements AutoCloseable {
     List<CategoryIndex> counted = summaries.stream().map(ColumnSummary::categories).toList();
     CountingLimit limit = new CountingLimit(table.name(), any -> TableSurvey.MAX_COUNTED);
     long[] rows = {0};
-    table.forEachBlock(
-        all -> {
-          Column targets = all.column(target.column());
-          ColumnBlock block =
-              all.select(row -> needsNoTarget || !isMissing(target, targets, targets.codes()[row]));
-          SampleBlock samples =
-              ColumnEncoder.encode(table.name(), encoders, block, new double[block.rows()]);
-          for (int i = 0; i < encoders.size(); i++) {
-            ColumnEncoder encoder = encoders.get(i);
-            if (encoder.categories() != null) {
-              Column cells = block.column(encoder.column());
-              summaries.get(i).addCategories(cells, entry -> isMissing(encoder, cells, entry));
-              CategoryIndex index = counted.get(i);
-              double[] indices = cells.perEntry(entry -> index.find(cells.text(entry)));
-              sink.accept(new SampleBlock.Values(cells.codes(), indices), i);
-            } else {
-              SampleBlock.Values values = samples.column(i);
-              summaries.get(i).addNumbers(values);
-              sink.accept(values, i);
-            }
-          }
-          rows[0] += all.rows();
-          limit.require(counted, rows[0], survey.column(0).rows(), List::of);
-        });
+    table.forEachBlock(all -> {
+      Column targets = all.column(target.column());
+      ColumnBlock block =
+          all.select(row -> needsNoTarget || !isMissing(target, targets, targets.codes()[row]));
+      SampleBlock samples =
+          ColumnEncoder.encode(table.name(), encoders, block, new double[block.rows()]);
+      for (int i = 0; i < encoders.size(); i++) {
+        ColumnEncoder encoder = encoders.get(i);
+        if (encoder.categories() != null) {
+          Column cells = block.column(encoder.column());
+          summaries.get(i).addCategories(cells, entry -> isMissing(encoder, cells, entry));
+          CategoryIndex index = counted.get(i);
+          double[] indices = cells.perEntry(entry -> index.find(cells.text(entry)));
+          sink.accept(new SampleBlock.Values(cells.codes(), indices), i);
+        } else {
+          SampleBlock.Values values = samples.column(i);
+          summaries.get(i).addNumbers(values);
+          sink.accept(values, i);
+        }
+      }
+      rows[0] += all.rows();
+      limit.require(counted, rows[0], survey.column(0).rows(), List::of);
+    });
     return summaries;
   }
 
@@ -390,10 +385,9 @@ public final class MappedTable implements AutoCloseable {
 
   private List<ColumnEncoder> encoders(List<FeatureColumn> columns) {
     return columns.stream()
-        .map(
-            column ->
-                ColumnEncoder.of(
-                    format.names().indexOf(column.name()), column, numbers, ReadingVersion.LATEST))
+        .map(column ->
+            ColumnEncoder.of(
+                format.names().indexOf(column.name()), column, numbers, ReadingVersion.LATEST))
         .toList();
   }
 

@@ -11,10 +11,8 @@ final class OptionColumns {
   static boolean has(TableFormat format, String column) {
     return !column.isEmpty()
         && IntStream.range(0, format.columns())
-            .anyMatch(
-                each ->
-                    column.equals(format.nameOf(each))
-                        || column.equals(Integer.toString(each + 1)));
+            .anyMatch(each ->
+                column.equals(format.nameOf(each)) || column.equals(Integer.toString(each + 1)));
   }
 
   static int ofSplit(String file, TableFormat format, int target, String column) {

@@ -177,11 +177,8 @@ public final class RelatedRows {
   public boolean isAskedFor(Key key) {
     TableOptions options = samples.table().options();
     return Stream.of(options.categorical(), options.keep())
-        .anyMatch(
-            names ->
-                format
-                    .columnsOf(names, samples.name())
-                    .contains(samples.indexOf(key.column.name())));
+        .anyMatch(names ->
+            format.columnsOf(names, samples.name()).contains(samples.indexOf(key.column.name())));
   }
 
   private boolean sharesTargets(int[] groups) {
@@ -193,10 +190,9 @@ public final class RelatedRows {
     Optional<ColumnEncoder> feature =
         samples.encoders().stream().filter(each -> each.column() == column).findAny();
     return feature
-        .map(
-            own ->
-                samples.encoders().size() > 1
-                    && (byName || own.isPooled() || own.features() >= MIN_THINGS))
+        .map(own ->
+            samples.encoders().size() > 1
+                && (byName || own.isPooled() || own.features() >= MIN_THINGS))
         .orElse(true);
   }
 

@@ -138,16 +138,15 @@ record Table(
     LongBuffer codes = LongBuffer.allocate(size);
     long firstMissing = RandomStream.scramble(name().hashCode());
     int[] row = {0};
-    forEachBlock(
-        block -> {
-          Column cells = block.column(column);
-          for (char entry : cells.codes()) {
-            if (!dropped.get(row[0]++)) {
-              boolean isMissing = cells.isText(entry) && NumberText.isMissing(cells.text(entry));
-              codes.put(isMissing ? firstMissing + codes.position() : cells.code(entry));
-            }
-          }
-        });
+    forEachBlock(block -> {
+      Column cells = block.column(column);
+      for (char entry : cells.codes()) {
+        if (!dropped.get(row[0]++)) {
+          boolean isMissing = cells.isText(entry) && NumberText.isMissing(cells.text(entry));
+          codes.put(isMissing ? firstMissing + codes.position() : cells.code(entry));
+        }
+      }
+    });
     return codes.array();
   }
 

@@ -61,19 +61,18 @@ record TableSamples(
     List<ColumnEncoder> needed = policy == TableOptions.Missing.FILL ? List.of() : encoders;
     BitSet dropped = new BitSet();
     int[] rows = {0};
-    table.forEachBlock(
-        block -> {
-          double[] targets = labels.of(block.column(target), block.lines(), false);
-          ColumnEncoder[] missing = ColumnEncoder.firstMissing(needed, block);
-          for (int row = 0; row < targets.length; row++) {
-            boolean hasTarget = !Double.isNaN(targets[row]);
-            if (hasTarget && missing[row] != null && policy == TableOptions.Missing.REFUSE) {
-              throw missingValue(table.name(), block.lines()[row], missing[row].name());
-            }
-            dropped.set(rows[0], !hasTarget || missing[row] != null);
-            rows[0] = Math.incrementExact(rows[0]);
-          }
-        });
+    table.forEachBlock(block -> {
+      double[] targets = labels.of(block.column(target), block.lines(), false);
+      ColumnEncoder[] missing = ColumnEncoder.firstMissing(needed, block);
+      for (int row = 0; row < targets.length; row++) {
+        boolean hasTarget = !Double.isNaN(targets[row]);
+        if (hasTarget && missing[row] != null && policy == TableOptions.Missing.REFUSE) {
+          throw missingValue(table.name(), block.lines()[row], missing[row].name());
+        }
+        dropped.set(rows[0], !hasTarget || missing[row] != null);
+        rows[0] = Math.incrementExact(rows[0]);
+      }
+    });
     int size = rows[0] - dropped.cardinality();
     return new TableSamples(table, encoders, target, labels, schema, dropped, size);
   }
@@ -217,10 +216,9 @@ record TableSamples(
     }
     counting.accept(counts);
     List<ColumnEncoder> fitted = new ArrayList<>(encoders);
-    counts.forEach(
-        (i, training) ->
-            fitted.set(
-                i, FrequentCategories.ofTrainingRows(encoders.get(i), training, table.options())));
+    counts.forEach((i, training) ->
+        fitted.set(
+            i, FrequentCategories.ofTrainingRows(encoders.get(i), training, table.options())));
     TableColumns.recountCategories(table.format(), table.options(), encoders, fitted, notes);
     DataSchema own = unscaled(table.format(), fitted, schema.target());
     long merged = 0;
@@ -291,10 +289,8 @@ record TableSamples(
   private void forEachOfSamples(IntPredicate isWanted, Consumer<ColumnBlock> action) {
     int[] row = {0};
     int[] sample = {0};
-    table.forEachBlock(
-        block ->
-            action.accept(
-                block.select(any -> !dropped.get(row[0]++) && isWanted.test(sample[0]++))));
+    table.forEachBlock(block ->
+        action.accept(block.select(any -> !dropped.get(row[0]++) && isWanted.test(sample[0]++))));
   }
 
   private double[] targetsOf(ColumnBlock block) {

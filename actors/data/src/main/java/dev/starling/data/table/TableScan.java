@@ -140,23 +140,22 @@ public final class TableScan {
     int width = RowLayout.compact(schema).values();
     return table
         .encoding(schema)
-        .andThen(
-            rows -> {
-              byte[] sets = setsOf(rows.block());
-              double[] weights = weightsOf(rows.block());
-              return () -> {
-                for (int row = 0; row < sets.length; row++) {
-                  CompactRows.Sink sink = router.sinkOf(rows.block().lines()[row], sets[row]);
-                  if (sink != null) {
-                    boolean isWeighted = weights != null && sets[row] != StratifiedHoldOut.TEST;
-                    sink.accept(
-                        rows.stored(),
-                        row * width,
-                        rows.targets()[row],
-                        isWeighted ? weights[row] : Double.NaN);
-                  }
-                }
-              };
-            });
+        .andThen(rows -> {
+          byte[] sets = setsOf(rows.block());
+          double[] weights = weightsOf(rows.block());
+          return () -> {
+            for (int row = 0; row < sets.length; row++) {
+              CompactRows.Sink sink = router.sinkOf(rows.block().lines()[row], sets[row]);
+              if (sink != null) {
+                boolean isWeighted = weights != null && sets[row] != StratifiedHoldOut.TEST;
+                sink.accept(
+                    rows.stored(),
+                    row * width,
+                    rows.targets()[row],
+                    isWeighted ? weights[row] : Double.NaN);
+              }
+            }
+          };
+        });
   }
 }

@@ -56,10 +56,9 @@ class ParquetOutputTest {
       assertThat(reader.getRecordCount()).isEqualTo(3L * values.size());
       assertThat(reader.getRowGroups())
           .hasSameSizeAs(values)
-          .allSatisfy(
-              group ->
-                  assertThat(group.getColumns().get(0).getPrimitiveType().getPrimitiveTypeName())
-                      .hasToString(type));
+          .allSatisfy(group ->
+              assertThat(group.getColumns().get(0).getPrimitiveType().getPrimitiveTypeName())
+                  .hasToString(type));
     }
   }
 
@@ -139,12 +138,10 @@ class ParquetOutputTest {
             Target.ofNumber("y", Scale.NONE));
     List<String> read = new ArrayList<>();
     PredictionInputs.open(SourceSpec.parse(file.toString()), any)
-        .forEachBlock(
-            block -> {
-              PredictionInput.Cells cells = block.columns().get(0);
-              IntStream.of(cells.codes())
-                  .forEach(code -> read.add(cells.values().get(code).text()));
-            });
+        .forEachBlock(block -> {
+          PredictionInput.Cells cells = block.columns().get(0);
+          IntStream.of(cells.codes()).forEach(code -> read.add(cells.values().get(code).text()));
+        });
     assertThat(read).isEqualTo(values);
     return column.field();
   }

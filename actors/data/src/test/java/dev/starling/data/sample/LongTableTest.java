@@ -52,10 +52,8 @@ class LongTableTest {
         new DataSchema(
             List.of(FeatureColumn.ofNumbers("x", 0, Scale.NONE)), Target.ofNumber("y", Scale.NONE));
     assertThat(
-            allocatedPerRow(
-                () ->
-                    assertThat(Outliers.ofTarget(set, set, schema, Outliers.OF_TRAINING))
-                        .isEmpty()))
+            allocatedPerRow(() ->
+                assertThat(Outliers.ofTarget(set, set, schema, Outliers.OF_TRAINING)).isEmpty()))
         .isLessThan(1);
   }
 }

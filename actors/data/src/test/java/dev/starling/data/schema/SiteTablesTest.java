@@ -205,11 +205,10 @@ class SiteTablesTest {
     for (SiteTables each : List.of(site, mapped(site, Map.of("age", Map.of("from", "MARKER"))))) {
       assertThatThrownBy(() -> each.read(schema))
           .hasMessageContaining("MARKER")
-          .satisfies(
-              error ->
-                  assertThat(ShareableText.of(error).orElseThrow())
-                      .startsWith("train.csv: ")
-                      .doesNotContain("MARKER"));
+          .satisfies(error ->
+              assertThat(ShareableText.of(error).orElseThrow())
+                  .startsWith("train.csv: ")
+                  .doesNotContain("MARKER"));
     }
   }
 
@@ -243,8 +242,7 @@ class SiteTablesTest {
             Map.of("age", Map.of("divide", 0)), "mapping.age.divide must not be 0",
             Map.of("age", Map.of("add", "x")), "mapping.age.add must be a number",
             Map.of("a", Map.of("from", "b"), "b", Map.of()), "maps 'b' a second time")
-        .forEach(
-            (section, text) ->
-                assertThatThrownBy(() -> SiteMapping.of(section)).hasMessageContaining(text));
+        .forEach((section, text) ->
+            assertThatThrownBy(() -> SiteMapping.of(section)).hasMessageContaining(text));
   }
 }

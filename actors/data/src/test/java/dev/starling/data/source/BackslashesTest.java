@@ -128,16 +128,15 @@ class BackslashesTest {
             Map.of(),
             "",
             Map.of("x", new ColumnMapping("x", List.of(), false, Map.of("\\N", "a"), 1, 1, 0)));
-    mappings.forEach(
-        (options, mapping) -> {
-          DataSchema schema = DataSources.open(file + options, 1).schema();
-          try (MappedTable table =
-              new MappedTable(file, mapping, "yes", name -> true, schema.columns())) {
-            List<double[]> rows = ReadSamples.of(table.samples(schema), List.of()).features();
-            assertThat(rows.get(0)).startsWith(1, 0);
-            assertThat(rows.get(1)).endsWith(0, 1);
-          }
-        });
+    mappings.forEach((options, mapping) -> {
+      DataSchema schema = DataSources.open(file + options, 1).schema();
+      try (MappedTable table =
+          new MappedTable(file, mapping, "yes", name -> true, schema.columns())) {
+        List<double[]> rows = ReadSamples.of(table.samples(schema), List.of()).features();
+        assertThat(rows.get(0)).startsWith(1, 0);
+        assertThat(rows.get(1)).endsWith(0, 1);
+      }
+    });
   }
 
   @Test

@@ -142,10 +142,8 @@ class OwnDataTest {
 
   @Test
   void shouldNameBothPlacesWhereHeldOutDataAreNot() {
-    assertThatThrownBy(
-            () ->
-                HeldOutData.open(
-                    DataSource.in(own, SourceSpec.parse("csv:/nowhere/x.csv")), 7, null))
+    assertThatThrownBy(() ->
+            HeldOutData.open(DataSource.in(own, SourceSpec.parse("csv:/nowhere/x.csv")), 7, null))
         .hasMessage(
             "data 'csv:/nowhere/x.csv': neither /nowhere/x.csv nor "
                 + own.resolve("x.csv")

@@ -173,12 +173,11 @@ class ParquetTablesTest {
             new Selection(group, group + 1, line -> true, column -> true, new NumberText(false)),
             block ->
                 IntStream.range(0, block.rows())
-                    .forEach(
-                        row ->
-                            action.accept(
-                                IntStream.range(0, block.width())
-                                    .mapToObj(i -> block.column(i).textInRow(row))
-                                    .toList())));
+                    .forEach(row ->
+                        action.accept(
+                            IntStream.range(0, block.width())
+                                .mapToObj(i -> block.column(i).textInRow(row))
+                                .toList())));
   }
 
   @ParameterizedTest

@@ -221,11 +221,10 @@ class PartFilesTest {
     Path part = Files.writeString(folder.resolve("name=secret1/a.parquet"), "");
     assertThatThrownBy(() -> open(""))
         .hasMessageStartingWith(part + " is damaged")
-        .satisfies(
-            error ->
-                assertThat(ShareableText.of(error).orElseThrow())
-                    .startsWith("part 2 of 3")
-                    .doesNotContain("secret"));
+        .satisfies(error ->
+            assertThat(ShareableText.of(error).orElseThrow())
+                .startsWith("part 2 of 3")
+                .doesNotContain("secret"));
   }
 
   @ParameterizedTest

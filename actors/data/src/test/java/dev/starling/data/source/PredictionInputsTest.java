@@ -203,15 +203,14 @@ class PredictionInputsTest {
             schema);
     Told told = new Told(input.columns(), new ArrayList<>(), new ArrayList<>());
     input.forEachBlock(
-        ReadSamples.byRow(
-            (cells, features) -> {
-              told.cells().add(cells.stream().map(PredictionInput.Cell::text).toList());
-              List<Float> row = new ArrayList<>();
-              for (float feature : features) {
-                row.add(feature);
-              }
-              told.features().add(row);
-            }));
+        ReadSamples.byRow((cells, features) -> {
+          told.cells().add(cells.stream().map(PredictionInput.Cell::text).toList());
+          List<Float> row = new ArrayList<>();
+          for (float feature : features) {
+            row.add(feature);
+          }
+          told.features().add(row);
+        }));
     return told;
   }
 }

@@ -93,13 +93,12 @@ public record ReadSamples(
       BiConsumer<List<PredictionInput.Cell>, float[]> sink) {
     return block ->
         IntStream.range(0, block.rows().size())
-            .forEach(
-                row ->
-                    sink.accept(
-                        block.columns().stream()
-                            .map(cells -> cells.values().get(cells.codes()[row]))
-                            .toList(),
-                        block.rows().subset(new int[] {row}).featureArray()));
+            .forEach(row ->
+                sink.accept(
+                    block.columns().stream()
+                        .map(cells -> cells.values().get(cells.codes()[row]))
+                        .toList(),
+                    block.rows().subset(new int[] {row}).featureArray()));
   }
 
   /** Returns the expanded features of one sample. */

@@ -184,12 +184,11 @@ class ColumnTypesTest {
     DataSchema codes = read(60, row -> names[row % 6], "?categorical=x").schema();
 
     Map.<Number, String>of(7, "7.0", 1067.0, "01067", 0.1f, "0.10", 9007199254740993L, names[3])
-        .forEach(
-            (number, name) ->
-                assertThat(ReadSamples.encode(codes, Map.of("x", number)))
-                    .as(name)
-                    .contains(1)
-                    .containsExactly(ReadSamples.encode(codes, Map.of("x", name))));
+        .forEach((number, name) ->
+            assertThat(ReadSamples.encode(codes, Map.of("x", number)))
+                .as(name)
+                .contains(1)
+                .containsExactly(ReadSamples.encode(codes, Map.of("x", name))));
     assertThat(ReadSamples.encode(codes, Map.of("x", 9))).startsWith(0, 0, 0, 0, 0, 0);
     assertThatThrownBy(() -> ReadSamples.encode(codes, Map.of("x", 8)))
         .hasMessage("column x has several categories that equal 8: pass one of 08, 8.0 as text");

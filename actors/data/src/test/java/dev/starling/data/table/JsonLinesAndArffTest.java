@@ -115,11 +115,10 @@ class JsonLinesAndArffTest {
 
     assertThatThrownBy(() -> ReadSamples.ofTable(text, ""))
         .hasMessageStartingWith("f: " + cause)
-        .satisfies(
-            error ->
-                assertThat(ShareableText.of(error).orElseThrow())
-                    .startsWith(cause)
-                    .doesNotContain("secret"));
+        .satisfies(error ->
+            assertThat(ShareableText.of(error).orElseThrow())
+                .startsWith(cause)
+                .doesNotContain("secret"));
   }
 
   @Test

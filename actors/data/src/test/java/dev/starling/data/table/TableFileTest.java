@@ -52,11 +52,8 @@ class TableFileTest {
 
   @Test
   void shouldSayWhichRowIsTheHeaderWhenAColumnIsNotFound() {
-    assertThatThrownBy(
-            () ->
-                read(
-                    "sep=,\nHouses\n\nfloors,area,Price (EUR)\n1,2,3\n4,5,6\n",
-                    "?target=price eur"))
+    assertThatThrownBy(() ->
+            read("sep=,\nHouses\n\nfloors,area,Price (EUR)\n1,2,3\n4,5,6\n", "?target=price eur"))
         .hasMessageContaining(
             "row 4 was taken for the header, and the nearest names are 'Price (EUR)', ");
     assertThatThrownBy(() -> read("1,5\n3,4\n", "?target=price"))

@@ -154,17 +154,15 @@ class TableTest {
 
   private static List<String> rows(Table table) {
     List<String> rows = new ArrayList<>();
-    table.forEachBlock(
-        block ->
-            IntStream.range(0, block.rows())
-                .forEach(
-                    row ->
-                        rows.add(
-                            block.lines()[row]
-                                + " "
-                                + IntStream.range(0, block.width())
-                                    .mapToObj(i -> block.column(i).textInRow(row))
-                                    .toList())));
+    table.forEachBlock(block ->
+        IntStream.range(0, block.rows())
+            .forEach(row ->
+                rows.add(
+                    block.lines()[row]
+                        + " "
+                        + IntStream.range(0, block.width())
+                            .mapToObj(i -> block.column(i).textInRow(row))
+                            .toList())));
     return rows;
   }
 }

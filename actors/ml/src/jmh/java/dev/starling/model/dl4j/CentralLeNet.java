@@ -59,13 +59,12 @@ public final class CentralLeNet {
     MultiLayerConfiguration layers = LeNet.layers(train.features(), train.classes());
     layers
         .getConfs()
-        .forEach(
-            layer -> {
-              layer.setSeed(SEED);
-              if (layer.getLayer() instanceof BaseLayer trained) {
-                trained.setIUpdater(new Nesterovs(sizes.build(), MOMENTUM));
-              }
-            });
+        .forEach(layer -> {
+          layer.setSeed(SEED);
+          if (layer.getLayer() instanceof BaseLayer trained) {
+            trained.setIUpdater(new Nesterovs(sizes.build(), MOMENTUM));
+          }
+        });
     MultiLayerNetwork network = new MultiLayerNetwork(layers);
     network.init();
     QuickConvolution.in(network.getLayers());

@@ -46,10 +46,9 @@ public final class NetworkFamily implements ModelFamily {
                 .formatted(option, String.join(", ", OPTIONS)));
       }
     }
-    return withLibrary(
-        () ->
-            NetworkSpec.read(
-                file, options.contains(LOCAL_STATISTICS), !options.contains(NO_NORMALIZER)));
+    return withLibrary(() ->
+        NetworkSpec.read(
+            file, options.contains(LOCAL_STATISTICS), !options.contains(NO_NORMALIZER)));
   }
 
   @Override

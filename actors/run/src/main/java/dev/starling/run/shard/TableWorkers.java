@@ -44,12 +44,11 @@ public record TableWorkers(List<Node> nodes) {
   /** Surveys a table, unless this process has just done so; see {@link ShardedTable#open}. */
   public ShardedTable.Summary survey(DataSource source, long seed, DataSchema known) {
     ShardedTable table = ShardedTable.open(source, seed, known);
-    return table.summary(
-        merge ->
-            execute(
-                new TableTask(
-                    source.name(), seed, TablePlan.beforeSurvey(table), new TableTask.Survey()),
-                merge));
+    return table.summary(merge ->
+        execute(
+            new TableTask(
+                source.name(), seed, TablePlan.beforeSurvey(table), new TableTask.Survey()),
+            merge));
   }
 
   /**

@@ -296,10 +296,8 @@ class RoundsTest {
 
   @Test
   void shouldRefuseAnOverlapThatReachesTheNextMixing() {
-    assertThatThrownBy(
-            () ->
-                after(
-                    8, TestSettings.overlapping(TestSettings.of("diloco", 4, 1, 0), 4, 0), 0.1, 0))
+    assertThatThrownBy(() ->
+            after(8, TestSettings.overlapping(TestSettings.of("diloco", 4, 1, 0), 4, 0), 0.1, 0))
         .hasMessage(
             "algorithm.overlap-updates must be below 4, the updates between two averages, was 4");
   }
@@ -308,10 +306,9 @@ class RoundsTest {
   void shouldRefuseAnOverlapOfPartsBeforeALearnerIsMade() {
     AlgorithmSettings quarters =
         TestSettings.overlapping(TestSettings.of("streaming-diloco", 50, 1, 0, 0.25), 20, 0);
-    assertThatThrownBy(
-            () ->
-                AlgorithmRegistry.get("streaming-diloco")
-                    .requireFits(Topologies.parse("complete", 4, 0), quarters))
+    assertThatThrownBy(() ->
+            AlgorithmRegistry.get("streaming-diloco")
+                .requireFits(Topologies.parse("complete", 4, 0), quarters))
         .hasMessageStartingWith("algorithm.overlap-updates must be below 12");
   }
 

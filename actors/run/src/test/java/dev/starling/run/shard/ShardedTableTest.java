@@ -115,14 +115,10 @@ class ShardedTableTest {
     // The mean of the classes 0, 1 and 2 has a standard error of 0.03 in the smallest set.
     assertThat(sets)
         .as("seed %d", SEED)
-        .allSatisfy(
-            set ->
-                assertThat(
-                        IntStream.range(0, set.size())
-                            .mapToDouble(set::target)
-                            .average()
-                            .orElseThrow())
-                    .isCloseTo(1, within(0.1)));
+        .allSatisfy(set ->
+            assertThat(
+                    IntStream.range(0, set.size()).mapToDouble(set::target).average().orElseThrow())
+                .isCloseTo(1, within(0.1)));
   }
 
   @Test
@@ -182,11 +178,9 @@ class ShardedTableTest {
 
   @Test
   void shouldGiveNoRowsToASubmitterWithOtherFiles() {
-    assertThatThrownBy(
-            () ->
-                new TableTask(
-                        SourceSpec.parse(source), SEED, TablePlan.NONE, new TableTask.Survey())
-                    .execute(0, null))
+    assertThatThrownBy(() ->
+            new TableTask(SourceSpec.parse(source), SEED, TablePlan.NONE, new TableTask.Survey())
+                .execute(0, null))
         .hasMessageContaining("differ from the submitter's")
         .hasMessageNotContaining(table().digest());
   }
@@ -215,11 +209,10 @@ class ShardedTableTest {
 
   @Test
   void shouldRefuseASplitThatNeedsAllRows() {
-    assertThatThrownBy(
-            () ->
-                RunConfig.load(
-                    Optional.empty(),
-                    List.of("data.source=" + folder, "data.sharded=on", "data.split=sorted")))
+    assertThatThrownBy(() ->
+            RunConfig.load(
+                Optional.empty(),
+                List.of("data.source=" + folder, "data.sharded=on", "data.split=sorted")))
         .hasMessageContaining("requires data.split = iid");
   }
 

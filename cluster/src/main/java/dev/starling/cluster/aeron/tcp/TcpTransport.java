@@ -64,23 +64,18 @@ public final class TcpTransport {
     context
         .threadingMode(ThreadingMode.SHARED)
         .sharedIdleStrategy(new PollingIdleStrategy(poller, context, idle))
-        .sharedThreadFactory(
-            agents ->
-                new Thread(
-                    () -> {
-                      try (poller) {
-                        agents.run();
-                      }
-                    }))
-        .receiveChannelEndpointSupplier(
-            (channel, dispatcher, status, concluded) ->
-                new DataPortEndpoint(channel, dispatcher, status, concluded, poller))
-        .sendChannelEndpointSupplier(
-            (channel, status, concluded) ->
-                channel.channelUri().containsKey(SEND_PARAMETER)
-                    ? new TcpSendEndpoint(
-                        channel, status, concluded, conductorOf(concluded), poller)
-                    : new SendChannelEndpoint(channel, status, concluded));
+        .sharedThreadFactory(agents ->
+            new Thread(() -> {
+              try (poller) {
+                agents.run();
+              }
+            }))
+        .receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) ->
+            new DataPortEndpoint(channel, dispatcher, status, concluded, poller))
+        .sendChannelEndpointSupplier((channel, status, concluded) ->
+            channel.channelUri().containsKey(SEND_PARAMETER)
+                ? new TcpSendEndpoint(channel, status, concluded, conductorOf(concluded), poller)
+                : new SendChannelEndpoint(channel, status, concluded));
   }
 
   /** An endpoint's public handlers of replies need this object, but its getter is not public. */

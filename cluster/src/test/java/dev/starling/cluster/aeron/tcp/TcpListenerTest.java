@@ -64,11 +64,10 @@ class TcpListenerTest {
     connect(Hello.draw().limit(7));
     connect(Hello.draw(), record(32, 32), record(65_504, 30_000));
     pollUntil(() -> sources.size() == 1 && listener.connections() == 3);
-    pollUntil(
-        () -> {
-          clock.advance(TcpConnection.TIMEOUT_NS + 1);
-          return listener.connections() == 0;
-        });
+    pollUntil(() -> {
+      clock.advance(TcpConnection.TIMEOUT_NS + 1);
+      return listener.connections() == 0;
+    });
     assertThat(sources).hasSize(1);
   }
 

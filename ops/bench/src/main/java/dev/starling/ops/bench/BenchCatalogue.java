@@ -49,9 +49,8 @@ final class BenchCatalogue {
     return ALL.stream()
         .filter(benchmark -> benchmark.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "there is no benchmark \"%s\"; choose %s".formatted(name, names)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "there is no benchmark \"%s\"; choose %s".formatted(name, names)));
   }
 }

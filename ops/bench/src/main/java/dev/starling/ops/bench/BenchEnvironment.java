@@ -45,16 +45,9 @@ record BenchEnvironment(
 
   private static String commitOfTree() {
     return tree()
-        .flatMap(
-            folder ->
-                SystemFiles.answer(
-                    "git",
-                    "-C",
-                    folder.toString(),
-                    "describe",
-                    "--always",
-                    "--dirty",
-                    "--abbrev=12"))
+        .flatMap(folder ->
+            SystemFiles.answer(
+                "git", "-C", folder.toString(), "describe", "--always", "--dirty", "--abbrev=12"))
         .orElse(UNKNOWN);
   }
 

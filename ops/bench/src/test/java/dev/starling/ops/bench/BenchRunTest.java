@@ -87,15 +87,14 @@ class BenchRunTest {
 
   @Test
   void shouldNameTheCasesWhenNoneMatches() {
-    assertThatThrownBy(
-            () ->
-                BenchRun.run(
-                    List.of("lan"),
-                    "50 Mbit/s",
-                    Optional.empty(),
-                    Optional.empty(),
-                    folder,
-                    System.out))
+    assertThatThrownBy(() ->
+            BenchRun.run(
+                List.of("lan"),
+                "50 Mbit/s",
+                Optional.empty(),
+                Optional.empty(),
+                folder,
+                System.out))
         .hasMessageContaining("--case \"50 Mbit/s\"")
         .hasMessageContaining("100 Mbit/s, IID");
   }

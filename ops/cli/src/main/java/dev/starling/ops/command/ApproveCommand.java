@@ -64,11 +64,10 @@ public final class ApproveCommand extends BaseCommand implements Callable<Intege
       Approvals.Terms terms =
           approvals
               .pending(id)
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          "no request %s waits at %s: list them with starling approve %2$s"
-                              .formatted(id, directory)));
+              .orElseThrow(() ->
+                  new IllegalArgumentException(
+                      "no request %s waits at %s: list them with starling approve %2$s"
+                          .formatted(id, directory)));
       approvals.decide(id, terms, !denies);
       print(denies ? "denied " : "approved ", id, terms);
     }

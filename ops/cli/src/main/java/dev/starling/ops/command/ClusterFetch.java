@@ -85,10 +85,8 @@ record ClusterFetch(
     try {
       EarlierRun begun =
           DetachedRun.find(out, ClusterStorage.of(() -> cluster, console, false).data())
-              .orElseThrow(
-                  () ->
-                      new RunFailedException(
-                          out + " already has results: choose another --out", null));
+              .orElseThrow(() ->
+                  new RunFailedException(out + " already has results: choose another --out", null));
       TrainRequest request = TrainRequest.toFetch(begun, isJson);
       trainer = new FollowingTrainer(request, cluster, console, interruption);
       trainer.takeUp(end);

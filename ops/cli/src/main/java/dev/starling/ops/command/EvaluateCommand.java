@@ -208,15 +208,14 @@ public final class EvaluateCommand extends BaseCommand implements Runnable {
         new EvaluationSet(samples, savedTarget).evaluate(saved.description().spec(), saved.theta());
     Optional<WeightedMetrics> weighted =
         Optional.ofNullable(samples.weights())
-            .map(
-                any ->
-                    WeightedMetrics.of(
-                        "evaluated",
-                        saved.description().spec(),
-                        saved.theta(),
-                        samples,
-                        savedTarget,
-                        score.metrics()));
+            .map(any ->
+                WeightedMetrics.of(
+                    "evaluated",
+                    saved.description().spec(),
+                    saved.theta(),
+                    samples,
+                    savedTarget,
+                    score.metrics()));
     if (format == OutputFormat.JSON) {
       Map<String, Record> sections = new LinkedHashMap<>();
       weighted.ifPresent(metrics -> sections.put("weightedMetrics", metrics));
@@ -252,10 +251,11 @@ public final class EvaluateCommand extends BaseCommand implements Runnable {
     console.println(
         curvature.largest() > 0
             ? """
-                curvature   %s
-                            if learners add full steps with learning rate %s to one model (as in draco),
-                            more than %s learners bring no gain, and more than %s diverge
-                            learners that average their models have no such limit"""
+            curvature   %s
+                        if learners add full steps with learning rate %s to one model (as in draco),
+                        more than %s learners bring no gain, and more than %s diverge
+                        learners that average their models have no such limit\
+            """
                 .formatted(
                     NumberFormats.compact(curvature.largest()),
                     NumberFormats.compact(stepSize),

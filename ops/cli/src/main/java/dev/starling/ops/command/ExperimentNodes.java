@@ -107,12 +107,11 @@ final class ExperimentNodes implements RealTrials.Nodes, AutoCloseable {
     follower = RunFollower.withReportInterval(run.measuring().evaluationSeconds());
     follower.waitWhile(client::isWorthWaiting);
     Runnable end = () -> client.endRun(run.id());
-    follower.onQueued(
-        queued -> {
-          if (awaited.add(queued.current().part().runId())) {
-            console.note("waiting for a run of " + queued.current().owner());
-          }
-        });
+    follower.onQueued(queued -> {
+      if (awaited.add(queued.current().part().runId())) {
+        console.note("waiting for a run of " + queued.current().owner());
+      }
+    });
     interruption.answerWith(end);
     try {
       client.submit(run, List.of(), follower::onEvent);

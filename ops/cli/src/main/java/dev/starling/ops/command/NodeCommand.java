@@ -314,13 +314,12 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
     console.warn(
         spec.commandLine().getParseResult().matchedOptions().stream()
             .filter(option -> IDLE_AT_A_SITE.contains(option.longestName()))
-            .map(
-                option ->
-                    IdleKey.of(
-                            option.longestName(),
-                            String.join(",", option.stringValues()),
-                            "a site trains its own table on one thread, and uses only --port")
-                        .warning())
+            .map(option ->
+                IdleKey.of(
+                        option.longestName(),
+                        String.join(",", option.stringValues()),
+                        "a site trains its own table on one thread, and uses only --port")
+                    .warning())
             .toList());
     if (web.address().isEmpty()) {
       return RunningSite.run(settings, console, interruption, node -> {}).number();

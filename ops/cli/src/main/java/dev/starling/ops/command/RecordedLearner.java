@@ -33,13 +33,12 @@ final class RecordedLearner {
             .mapToObj(directory::inputs)
             .filter(Files::isRegularFile)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        directory.root()
-                            + " is a real-time run without a recording: replay needs a"
-                            + " run of 'starling train --record LEARNER' or 'starling"
-                            + " simulate'"));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    directory.root()
+                        + " is a real-time run without a recording: replay needs a"
+                        + " run of 'starling train --record LEARNER' or 'starling"
+                        + " simulate'"));
     InputReplay.Result result =
         replay(
             recording,

@@ -187,9 +187,8 @@ public final class SchemaCommand extends BaseCommand implements Runnable {
         SchemaMerge.Result merged = SchemaMerge.merge(bySite, task == null ? "" : task);
         merged
             .warnings()
-            .forEach(
-                (site, texts) ->
-                    texts.forEach(text -> note("warning: site " + site + ": " + text)));
+            .forEach((site, texts) ->
+                texts.forEach(text -> note("warning: site " + site + ": " + text)));
         write(SchemaJson.write(merged.schema()));
       }
     }

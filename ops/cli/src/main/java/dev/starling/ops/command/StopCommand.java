@@ -162,9 +162,8 @@ public final class StopCommand extends BaseCommand implements Runnable {
     return status.nodes().stream()
         .filter(node -> node.name().equals(name) || node.address().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "there is no node '%s'; the nodes are: %s".formatted(name, names)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "there is no node '%s'; the nodes are: %s".formatted(name, names)));
   }
 }

@@ -273,11 +273,10 @@ public final class TrainCommand extends TrainingCommand {
    */
   static boolean wasRefused(CompletableFuture<?> attempt) {
     return attempt
-        .handle(
-            (unused, fault) ->
-                fault != null
-                    && fault.getCause() instanceof NodeException failed
-                    && failed.getCause() instanceof ConnectException)
+        .handle((unused, fault) ->
+            fault != null
+                && fault.getCause() instanceof NodeException failed
+                && failed.getCause() instanceof ConnectException)
         .getNow(false);
   }
 

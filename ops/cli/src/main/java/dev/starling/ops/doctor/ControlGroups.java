@@ -36,11 +36,10 @@ final class ControlGroups {
    */
   static long bytesLeft(String groups, Path mounted) {
     return directories(groups, mounted, "memory")
-        .mapToLong(
-            group ->
-                Math.min(
-                    bytesLeft(group, "memory.max", "memory.current", ""),
-                    bytesLeft(group, "memory.limit_in_bytes", "memory.usage_in_bytes", "total_")))
+        .mapToLong(group ->
+            Math.min(
+                bytesLeft(group, "memory.max", "memory.current", ""),
+                bytesLeft(group, "memory.limit_in_bytes", "memory.usage_in_bytes", "total_")))
         .reduce(Long.MAX_VALUE, Math::min);
   }
 
@@ -71,14 +70,12 @@ final class ControlGroups {
         .filter(parts -> parts.length == 3)
         .filter(
             parts -> parts[1].isEmpty() || List.of(parts[1].split(",", -1)).contains(controller))
-        .flatMap(
-            parts -> {
-              boolean isLinked =
-                  !parts[1].isEmpty() && Files.isDirectory(mounted.resolve(controller));
-              Path top = mounted.resolve(isLinked ? controller : parts[1]);
-              Path below = Path.of("/").relativize(Path.of("/").resolve(parts[2]).normalize());
-              return Stream.iterate(top.resolve(below), at -> at.startsWith(top), Path::getParent);
-            });
+        .flatMap(parts -> {
+          boolean isLinked = !parts[1].isEmpty() && Files.isDirectory(mounted.resolve(controller));
+          Path top = mounted.resolve(isLinked ? controller : parts[1]);
+          Path below = Path.of("/").relativize(Path.of("/").resolve(parts[2]).normalize());
+          return Stream.iterate(top.resolve(below), at -> at.startsWith(top), Path::getParent);
+        });
   }
 
   private static OptionalDouble quotaOf(Path group) {

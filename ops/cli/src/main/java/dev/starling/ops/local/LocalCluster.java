@@ -189,12 +189,11 @@ public final class LocalCluster implements AutoCloseable {
     arguments.add("--full-errors");
     LocalParent.Entry entry = number == 1 ? LocalParent.Entry.FORM : LocalParent.Entry.JOIN;
     arguments.addAll(List.of("--local-entry", entry.name()));
-    timeline.ifPresent(
-        whole -> {
-          Path part = whole.resolveSibling(node + "-" + whole.getFileName());
-          timelines.add(part);
-          arguments.addAll(List.of("--timeline", part.toString()));
-        });
+    timeline.ifPresent(whole -> {
+      Path part = whole.resolveSibling(node + "-" + whole.getFileName());
+      timelines.add(part);
+      arguments.addAll(List.of("--timeline", part.toString()));
+    });
     LocalJvm jvm =
         LocalJvm.launch(node, plan.heapBytes(), arguments, token, logs.resolve(node + ".log"));
     jvms.add(jvm);

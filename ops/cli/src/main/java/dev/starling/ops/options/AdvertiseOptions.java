@@ -31,9 +31,7 @@ public final class AdvertiseOptions {
       throw new IllegalArgumentException("--advertise-data-port needs --advertise HOST[:PORT]");
     }
     return Optional.ofNullable(address)
-        .map(
-            text ->
-                AdvertisedAddress.parse(
-                    text, Optional.ofNullable(dataPort), boundPort, boundDataPort));
+        .map(text ->
+            AdvertisedAddress.parse(text, Optional.ofNullable(dataPort), boundPort, boundDataPort));
   }
 }

@@ -255,12 +255,11 @@ public final class TrainOptions {
                 .filter(spec.commandLine().getParseResult()::hasMatchedOption));
     typed
         .findFirst()
-        .ifPresent(
-            option -> {
-              throw new IllegalArgumentException(
-                  "%s cannot be combined with --resume: the run continues with the settings in %s"
-                      .formatted(option, begun.directory().config()));
-            });
+        .ifPresent(option -> {
+          throw new IllegalArgumentException(
+              "%s cannot be combined with --resume: the run continues with the settings in %s"
+                  .formatted(option, begun.directory().config()));
+        });
     return request(begun.config(), begun.run(), begun.directory().root(), begun);
   }
 
@@ -298,10 +297,9 @@ public final class TrainOptions {
     return given.keySet().stream()
         .filter(option -> message.contains(option.key()))
         .findFirst()
-        .map(
-            option ->
-                new IllegalArgumentException(
-                    message + " (" + option.option() + " sets " + option.key() + ")", fault))
+        .map(option ->
+            new IllegalArgumentException(
+                message + " (" + option.option() + " sets " + option.key() + ")", fault))
         .orElse(fault);
   }
 

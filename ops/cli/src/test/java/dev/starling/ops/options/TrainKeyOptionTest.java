@@ -108,10 +108,8 @@ class TrainKeyOptionTest {
   @Test
   void shouldRefuseTwoGossipRates() {
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                describe(
-                    Map.of(TrainKeyOption.GOSSIP_RATE, "1", TrainKeyOption.STALENESS_TARGET, "1")))
+        .isThrownBy(() ->
+            describe(Map.of(TrainKeyOption.GOSSIP_RATE, "1", TrainKeyOption.STALENESS_TARGET, "1")))
         .withMessageContaining("are mutually exclusive");
   }
 

@@ -28,9 +28,8 @@ final class LearnerTables {
     table.words("learner", learner -> LearnerNames.of(learner, clients));
     List<String> classes = split.isByClass() ? split.classes() : List.of();
     IntStream.range(0, classes.size())
-        .forEach(
-            k ->
-                table.shaded(classes.get(k), row -> split.samples(row, k), row -> split.largest()));
+        .forEach(k ->
+            table.shaded(classes.get(k), row -> split.samples(row, k), row -> split.largest()));
     return table.counts("all", split::total);
   }
 
@@ -106,11 +105,10 @@ final class LearnerTables {
     return rows.stream()
         .filter(row -> row.testAccuracy() != null)
         .min(Comparator.comparing(LearnerRow::testAccuracy))
-        .or(
-            () ->
-                rows.stream()
-                    .filter(row -> row.testLoss() != null)
-                    .max(Comparator.comparing(LearnerRow::testLoss)))
+        .or(() ->
+            rows.stream()
+                .filter(row -> row.testLoss() != null)
+                .max(Comparator.comparing(LearnerRow::testLoss)))
         .map(LearnerRow::learner)
         .orElse(-1);
   }

@@ -45,10 +45,9 @@ public final class RunReport implements ReportWriter {
         task -> {
           if (task == 0) {
             directory.write(directory.report(), HtmlReport.render(input, plots, model));
-            plots.forEach(
-                plot ->
-                    directory.writePlot(
-                        plot.name(), "svg", plot.toSvg().getBytes(StandardCharsets.UTF_8)));
+            plots.forEach(plot ->
+                directory.writePlot(
+                    plot.name(), "svg", plot.toSvg().getBytes(StandardCharsets.UTF_8)));
           } else {
             Plot plot = plots.get(task - 1);
             directory.writePlot(plot.name(), "png", plot.toPng());

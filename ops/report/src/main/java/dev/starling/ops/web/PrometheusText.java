@@ -38,25 +38,23 @@ final class PrometheusText {
     reading.row().ifPresent(row -> text.add(row, reading.updatesTotal()));
     reading
         .progress()
-        .ifPresent(
-            now -> {
-              text.gauge("starling_learners", "Learners currently online.", now.learners());
-              if (reading.isTraining()) {
-                text.gauge(
-                    "starling_learners_diverged",
-                    "Learners whose model has diverged.",
-                    now.quarantined());
-              }
-            });
+        .ifPresent(now -> {
+          text.gauge("starling_learners", "Learners currently online.", now.learners());
+          if (reading.isTraining()) {
+            text.gauge(
+                "starling_learners_diverged",
+                "Learners whose model has diverged.",
+                now.quarantined());
+          }
+        });
     reading.cluster().ifPresent(cluster -> text.addNodes(cluster));
     reading
         .certificateExpiry()
-        .ifPresent(
-            expiry ->
-                text.gauge(
-                    "starling_certificate_expiry_timestamp_seconds",
-                    "Unix time at which this node's certificate chain expires.",
-                    expiry.getEpochSecond()));
+        .ifPresent(expiry ->
+            text.gauge(
+                "starling_certificate_expiry_timestamp_seconds",
+                "Unix time at which this node's certificate chain expires.",
+                expiry.getEpochSecond()));
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Uncheck.run(
         () -> PrometheusTextFormatWriter.create().write(out, new MetricSnapshots(text.metrics)));

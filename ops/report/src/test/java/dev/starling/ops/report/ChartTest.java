@@ -101,10 +101,9 @@ class ChartTest {
     ExperimentCatalogue.engines(new VirtualTrials()).values().stream()
         .flatMap(engine -> engine.figures().stream())
         .map(SweptFigure.class::cast)
-        .forEach(
-            figure ->
-                assertThat(new PlotText(figure.title()).width())
-                    .as(figure.title())
-                    .isLessThan(TITLE_MOST));
+        .forEach(figure ->
+            assertThat(new PlotText(figure.title()).width())
+                .as(figure.title())
+                .isLessThan(TITLE_MOST));
   }
 }

@@ -46,11 +46,10 @@ class RankingTest {
     assertThat(accuracies(rankings.get(1), "dsgd")).isEqualTo(accuracies(rankings.get(0), "dsgd"));
     // What is equally good stands in one group, in the order of the file.
     assertThat(rankings.get(0).groups())
-        .anySatisfy(
-            group ->
-                assertThat(group)
-                    .extracting(each -> each.point().arm())
-                    .containsSubsequence("dsgd", "dsgd, again"));
+        .anySatisfy(group ->
+            assertThat(group)
+                .extracting(each -> each.point().arm())
+                .containsSubsequence("dsgd", "dsgd, again"));
     assertThat(Files.readString(directory.resolve("results.md")))
         .contains("| stragglers | worst-accuracy | " + rankings.get(1).winners() + " |");
     assertThat(directory.resolve("algorithms-stragglers.svg")).isNotEmptyFile();

@@ -33,23 +33,21 @@ public final class StatusJson {
       ArrayNode waiting = root.putArray("waiting");
       status
           .waiting()
-          .forEach(
-              run ->
-                  waiting
-                      .addObject()
-                      .put("id", run.runId())
-                      .put("owner", run.owner())
-                      .put("seconds", run.seconds())
-                      .put("exit", run.exit()));
+          .forEach(run ->
+              waiting
+                  .addObject()
+                  .put("id", run.runId())
+                  .put("owner", run.owner())
+                  .put("seconds", run.seconds())
+                  .put("exit", run.exit()));
     }
     status.queue().stream()
         .skip(1)
-        .forEach(
-            run ->
-                root.withArray("queue")
-                    .addObject()
-                    .put("id", run.part().runId())
-                    .put("owner", run.owner()));
+        .forEach(run ->
+            root.withArray("queue")
+                .addObject()
+                .put("id", run.part().runId())
+                .put("owner", run.owner()));
     ArrayNode departures = root.putArray("departures");
     status.departures().stream().map(NodeDeparture::text).forEach(departures::add);
     TransportSummary transport = status.transport();

@@ -79,11 +79,10 @@ public final class OutputFile {
     try (RunLock held =
         RunLock.claim(file, file.resolveSibling("." + file.getFileName() + ".lock"))) {
       // A signal halts the JVM, which runs neither the finally block nor shutdown hooks.
-      interruption.endAfter(
-          () -> {
-            IoUtil.delete(unfinished.toFile(), true);
-            held.close();
-          });
+      interruption.endAfter(() -> {
+        IoUtil.delete(unfinished.toFile(), true);
+        held.close();
+      });
       try {
         try (OutputStream out = Files.newOutputStream(unfinished)) {
           if (Files.exists(file)

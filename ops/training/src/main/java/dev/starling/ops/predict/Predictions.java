@@ -71,12 +71,11 @@ public final class Predictions {
         Chunker chunker =
             new Chunker(
                 first.maxRows(), chunkRows, chunk -> writes.submit(() -> encode(chunk, writer)));
-        input.forEachBlock(
-            block -> {
-              rows += block.rows().size();
-              drift.add(block.rows());
-              chunker.add(block);
-            });
+        input.forEachBlock(block -> {
+          rows += block.rows().size();
+          drift.add(block.rows());
+          chunker.add(block);
+        });
         chunker.flush();
       }
       hasReadAll = true;

@@ -22,10 +22,9 @@ public record NativeCache(String directory, boolean isNoexec, long freeBytes) {
   /** Inspects the directory that this JVM uses. */
   public static NativeCache read() {
     return NativeLibraries.cacheDirectory()
-        .map(
-            path ->
-                new NativeCache(
-                    path.toString(), isNoexec(path, mounts()), path.toFile().getUsableSpace()))
+        .map(path ->
+            new NativeCache(
+                path.toString(), isNoexec(path, mounts()), path.toFile().getUsableSpace()))
         .orElseGet(() -> new NativeCache("", false, 0));
   }
 

@@ -57,9 +57,8 @@ final class ModelNotes {
     }
     return new DriftCheck(data.schema(), assembly.startProfile(), true)
         .add(data.train()).warnings(unused).stream()
-            .map(
-                line ->
-                    line.startsWith("column") ? "compared with the model of --from, " + line : line)
+            .map(line ->
+                line.startsWith("column") ? "compared with the model of --from, " + line : line)
             .toList();
   }
 

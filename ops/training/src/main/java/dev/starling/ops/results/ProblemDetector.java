@@ -436,10 +436,9 @@ public final class ProblemDetector {
         .filter(back -> back.origin().equals("fresh"))
         .filter(back -> 2 * back.updatesAfter() > summary.run().updatesPerLearner())
         .findFirst()
-        .map(
-            back ->
-                "learner %s lost its model on node %s after %s updates, and restarted untrained"
-                    .formatted(back.learner(), back.from(), count(back.updatesAfter())));
+        .map(back ->
+            "learner %s lost its model on node %s after %s updates, and restarted untrained"
+                .formatted(back.learner(), back.from(), count(back.updatesAfter())));
   }
 
   private Problem tooLittleMixing(String what) {

@@ -214,11 +214,10 @@ public final class RunEvaluator {
     return Stream.of(Map.entry("test", parts.test()), Map.entry("validation", parts.validation()))
         .filter(set -> set.getValue().weights() != null)
         .findFirst()
-        .or(
-            () ->
-                train
-                    .filter(part -> part.weights() != null)
-                    .map(part -> Map.entry("training", part.sample(MAX_SEEN))));
+        .or(() ->
+            train
+                .filter(part -> part.weights() != null)
+                .map(part -> Map.entry("training", part.sample(MAX_SEEN))));
   }
 
   /** Returns null for a run without weights. */
@@ -234,10 +233,9 @@ public final class RunEvaluator {
   /** Returns null for a run without sample weights. */
   private WeightedMetrics weightedMetrics(float[] theta) {
     return weightedSet()
-        .map(
-            set ->
-                WeightedMetrics.of(
-                    set.getKey(), kind, theta, set.getValue(), evaluationSet.target(), metrics))
+        .map(set ->
+            WeightedMetrics.of(
+                set.getKey(), kind, theta, set.getValue(), evaluationSet.target(), metrics))
         .orElse(null);
   }
 

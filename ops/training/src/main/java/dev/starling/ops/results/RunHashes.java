@@ -22,9 +22,8 @@ public record RunHashes(long trace, long parameters) {
   /** Reads the hashes of a finished run; empty for a real-time run. */
   public static Optional<RunHashes> read(RunDirectory directory) {
     return hash(TRACE, directory)
-        .flatMap(
-            trace ->
-                hash(PARAMETERS, directory).map(parameters -> new RunHashes(trace, parameters)));
+        .flatMap(trace ->
+            hash(PARAMETERS, directory).map(parameters -> new RunHashes(trace, parameters)));
   }
 
   /** Returns two terminated lines for {@code versions.txt}. */

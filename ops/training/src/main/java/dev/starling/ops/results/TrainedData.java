@@ -73,10 +73,8 @@ public final class TrainedData {
             .filter(any -> !run.data().placement().isLocal())
             .flatMap(WarmStart::readRows)
             .map(rows -> rows.setsToKeep(assembly.data(), before, same.isPresent()))
-            .filter(
-                sets ->
-                    hasOther(sets, StratifiedHoldOut.OPEN)
-                        && hasOther(sets, StratifiedHoldOut.TRAIN))
+            .filter(sets ->
+                hasOther(sets, StratifiedHoldOut.OPEN) && hasOther(sets, StratifiedHoldOut.TRAIN))
             .map(sets -> DataPlan.NONE.withSplit(Deflated.ofDraws(sets)));
     // Other data with as many rows have been given the stored split too.
     return kept.isPresent() || isApplied ? opener.apply(withPlan(run, kept)) : assembly;
@@ -109,9 +107,8 @@ public final class TrainedData {
         .map(line -> line.substring(KEY.length()))
         .filter(then -> !then.equals(fingerprint))
         .findFirst()
-        .map(
-            then ->
-                "the data have changed since the run, so it may have trained on some of these"
-                    + " samples: %s now, and %s then".formatted(fingerprint, then));
+        .map(then ->
+            "the data have changed since the run, so it may have trained on some of these"
+                + " samples: %s now, and %s then".formatted(fingerprint, then));
   }
 }

@@ -58,10 +58,9 @@ final class WarmStart {
     return ModelFinder.of(from)
         .description()
         .map(Path::toAbsolutePath)
-        .flatMap(
-            json ->
-                Optional.of(RunDirectory.at(json.getParent()))
-                    .filter(run -> run.modelDescription().equals(json)));
+        .flatMap(json ->
+            Optional.of(RunDirectory.at(json.getParent()))
+                .filter(run -> run.modelDescription().equals(json)));
   }
 
   static Optional<TrainedRows> readRows(RunDirectory run) {

@@ -104,13 +104,12 @@ public record ResumeNote(
     if (sendsData) {
       line(text, SEND_DATA, true);
     }
-    resumed.ifPresent(
-        how -> {
-          line(text, "at-seconds", how.atSeconds());
-          line(text, "from-checkpoint", how.fromCheckpoint());
-          line(text, "from-push", how.fromPush());
-          line(text, "updates-lost", how.updatesLost());
-        });
+    resumed.ifPresent(how -> {
+      line(text, "at-seconds", how.atSeconds());
+      line(text, "from-checkpoint", how.fromCheckpoint());
+      line(text, "from-push", how.fromPush());
+      line(text, "updates-lost", how.updatesLost());
+    });
     return text.toString();
   }
 

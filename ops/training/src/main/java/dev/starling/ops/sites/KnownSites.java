@@ -77,10 +77,9 @@ public final class KnownSites implements AutoCloseable {
           found.put(site.address(), site);
           status
               .others()
-              .forEach(
-                  other ->
-                      found.merge(
-                          other.address(), other, (old, again) -> old.isConnected() ? old : again));
+              .forEach(other ->
+                  found.merge(
+                      other.address(), other, (old, again) -> old.isConnected() ? old : again));
         }
       }
       next =
@@ -154,10 +153,9 @@ public final class KnownSites implements AutoCloseable {
   public ClusterStatus status() {
     List<KnownSite> sites =
         all().stream()
-            .map(
-                site ->
-                    new KnownSite(
-                        site.name(), site.address(), site.isConnected() && fault(site).isEmpty()))
+            .map(site ->
+                new KnownSite(
+                    site.name(), site.address(), site.isConnected() && fault(site).isEmpty()))
             .toList();
     List<Answer.Status> statuses =
         answers.values().stream()

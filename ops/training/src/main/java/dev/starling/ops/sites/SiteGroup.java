@@ -59,16 +59,15 @@ final class SiteGroup {
     selection.names().forEach(name -> faults.put(name, unknown(known)));
     known
         .excluded()
-        .forEach(
-            (name, refusers) -> {
-              String reason =
-                  "rule peers: it is excluded by %s, and has no link with any other site"
-                      .formatted(SitesText.named(refusers.stream().sorted().toList()));
-              if (selection.names().isEmpty()) {
-                output.warn("site " + name + " does not take part: " + reason);
-              }
-              faults.replace(name, new SiteFault(SiteFault.REFUSED, reason));
-            });
+        .forEach((name, refusers) -> {
+          String reason =
+              "rule peers: it is excluded by %s, and has no link with any other site"
+                  .formatted(SitesText.named(refusers.stream().sorted().toList()));
+          if (selection.names().isEmpty()) {
+            output.warn("site " + name + " does not take part: " + reason);
+          }
+          faults.replace(name, new SiteFault(SiteFault.REFUSED, reason));
+        });
     for (KnownSite site :
         known.all().stream().filter(each -> selection.includes(each.name())).toList()) {
       if (!site.isConnected() && selection.names().isEmpty()) {
@@ -141,9 +140,8 @@ final class SiteGroup {
       return;
     }
     Map<String, List<String>> sitesByReason = new LinkedHashMap<>();
-    leftOut.forEach(
-        (site, fault) ->
-            sitesByReason.computeIfAbsent(fault.text(), any -> new ArrayList<>()).add(site));
+    leftOut.forEach((site, fault) ->
+        sitesByReason.computeIfAbsent(fault.text(), any -> new ArrayList<>()).add(site));
     List<String> parts = new ArrayList<>();
     sitesByReason.forEach((reason, names) -> parts.add(SitesText.named(names) + ": " + reason));
     if (selection.minSites() > 0) {
@@ -176,16 +174,15 @@ final class SiteGroup {
       open.clear();
       SortedMap<String, SiteFault> faults = new TreeMap<>();
       ask(waiting, question)
-          .forEach(
-              (site, answer) -> {
-                if (type.isInstance(answer)) {
-                  answers.put(site, type.cast(answer));
-                } else if (SitesText.fault(answer).mayPass()) {
-                  open.put(site, answer);
-                } else {
-                  faults.put(site, SitesText.fault(answer));
-                }
-              });
+          .forEach((site, answer) -> {
+            if (type.isInstance(answer)) {
+              answers.put(site, type.cast(answer));
+            } else if (SitesText.fault(answer).mayPass()) {
+              open.put(site, answer);
+            } else {
+              faults.put(site, SitesText.fault(answer));
+            }
+          });
       boolean isEnough = selection.minSites() > 0 && answers.size() >= required;
       if (isEnough || SystemNanoClock.INSTANCE.nanoTime() - untilNs > 0) {
         open.forEach((site, answer) -> faults.put(site, SitesText.fault(answer)));
@@ -195,15 +192,14 @@ final class SiteGroup {
       if (open.isEmpty()) {
         return answers;
       }
-      open.forEach(
-          (site, answer) ->
-              output.noteOnce(
-                  "waiting for up to %d s for site %s to answer request %s: %s"
-                      .formatted(
-                          selection.waitSeconds(),
-                          site,
-                          question.request().runId(),
-                          SitesText.fault(answer).text())));
+      open.forEach((site, answer) ->
+          output.noteOnce(
+              "waiting for up to %d s for site %s to answer request %s: %s"
+                  .formatted(
+                      selection.waitSeconds(),
+                      site,
+                      question.request().runId(),
+                      SitesText.fault(answer).text())));
       waiting.retainAll(open.keySet());
       new SleepingMillisIdleStrategy(RETRY_MS).idle();
     }

@@ -114,10 +114,9 @@ final class SitesAgreement {
             .defaults(defaults)
             .sites(
                 sites.sites().stream()
-                    .map(
-                        site ->
-                            new SiteRequest.Participant(
-                                site.name(), site.address(), holdings.get(site.name()).rows()))
+                    .map(site ->
+                        new SiteRequest.Participant(
+                            site.name(), site.address(), holdings.get(site.name()).rows()))
                     .toList())
             .schema(SchemaJson.write(schema))
             .columns(schema.columnNames())
@@ -222,18 +221,17 @@ final class SitesAgreement {
     Map<String, TableHistograms> released = new TreeMap<>();
     sites
         .askAll(new Question.GetHistograms(request), Answer.Histograms.class)
-        .forEach(
-            (site, answer) ->
-                answer.table().stream()
-                    .filter(table -> table.fit(schema.data()))
-                    .findFirst()
-                    .ifPresentOrElse(
-                        table -> released.put(site, table),
-                        () ->
-                            warnings.add(
-                                "site "
-                                    + site
-                                    + " releases no histograms, so the model's knots may not suit its numbers")));
+        .forEach((site, answer) ->
+            answer.table().stream()
+                .filter(table -> table.fit(schema.data()))
+                .findFirst()
+                .ifPresentOrElse(
+                    table -> released.put(site, table),
+                    () ->
+                        warnings.add(
+                            "site "
+                                + site
+                                + " releases no histograms, so the model's knots may not suit its numbers")));
     request = request.withEmbeddings(ModelJson.writeEmbeddings(embeddings(released)));
   }
 
@@ -241,11 +239,10 @@ final class SitesAgreement {
   private List<ColumnEmbedding> embeddings(Map<String, TableHistograms> bySite) {
     TableHistograms merged =
         request.sites().stream()
-            .map(
-                site ->
-                    bySite.containsKey(site.name())
-                        ? bySite.get(site.name())
-                        : TableHistograms.assumed(schema.data(), Math.max(1, site.rows())))
+            .map(site ->
+                bySite.containsKey(site.name())
+                    ? bySite.get(site.name())
+                    : TableHistograms.assumed(schema.data(), Math.max(1, site.rows())))
             .reduce(TableHistograms::plus)
             .orElseThrow();
     return EmbeddingFit.of(schema.data(), merged);

@@ -167,9 +167,8 @@ final class SitesFollower {
   static boolean hasOneStraggler(Collection<Latest> sites) {
     return sites.stream().filter(latest -> latest.answer instanceof Answer.Running).count() <= 1
         && sites.stream()
-            .anyMatch(
-                latest ->
-                    latest.answer instanceof Answer.Outcome outcome && outcome.mean().isReleased());
+            .anyMatch(latest ->
+                latest.answer instanceof Answer.Outcome outcome && outcome.mean().isReleased());
   }
 
   private SortedMap<String, Latest> latest() {
@@ -181,26 +180,24 @@ final class SitesFollower {
   /** Returns the views of the sites that have spoken of the run. */
   private static Map<String, List<Participation>> views(Map<String, Latest> sites) {
     Map<String, List<Participation>> views = new TreeMap<>();
-    sites.forEach(
-        (name, latest) -> {
-          if (latest.answer instanceof Answer.Outcome
-              || latest.answer instanceof Answer.Running
-              || !latest.view.isEmpty()) {
-            views.put(name, latest.view);
-          }
-        });
+    sites.forEach((name, latest) -> {
+      if (latest.answer instanceof Answer.Outcome
+          || latest.answer instanceof Answer.Running
+          || !latest.view.isEmpty()) {
+        views.put(name, latest.view);
+      }
+    });
     return views;
   }
 
   /** Compares the outcomes among the sites' answers. */
   static ModelChoice choose(Map<String, Latest> sites, Set<String> founders) {
     Map<String, Answer.Outcome> outcomes = new TreeMap<>();
-    sites.forEach(
-        (name, latest) -> {
-          if (latest.answer instanceof Answer.Outcome outcome) {
-            outcomes.put(name, outcome);
-          }
-        });
+    sites.forEach((name, latest) -> {
+      if (latest.answer instanceof Answer.Outcome outcome) {
+        outcomes.put(name, outcome);
+      }
+    });
     return new ModelChoice(outcomes, views(sites), founders);
   }
 
@@ -323,11 +320,10 @@ final class SitesFollower {
     return answers(Answer.Running.class).stream()
         .map(running -> running.state().phase())
         .filter(phase -> phase != SiteState.Phase.FAULT)
-        .anyMatch(
-            phase ->
-                !hasConfirmedModel
-                    || phase == SiteState.Phase.TRAINING
-                    || phase == SiteState.Phase.REPORTING);
+        .anyMatch(phase ->
+            !hasConfirmedModel
+                || phase == SiteState.Phase.TRAINING
+                || phase == SiteState.Phase.REPORTING);
   }
 
   private boolean areAllSettled() {

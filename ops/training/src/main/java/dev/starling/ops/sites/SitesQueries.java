@@ -63,20 +63,17 @@ public record SitesQueries(KnownSites known, SiteSelection selection, SitesOutpu
     SortedMap<String, SiteReportJson.Entry> entries = new TreeMap<>();
     sites
         .askAll(new Question.Evaluate(request), Answer.Scores.class)
-        .forEach(
-            (site, scores) -> {
-              scores.warnings().forEach(warning -> output.warn("site " + site + ": " + warning));
-              entries.put(
-                  site,
-                  new SiteReportJson.Entry(site, Optional.of(scores.report()), SiteFault.NONE));
-            });
+        .forEach((site, scores) -> {
+          scores.warnings().forEach(warning -> output.warn("site " + site + ": " + warning));
+          entries.put(
+              site, new SiteReportJson.Entry(site, Optional.of(scores.report()), SiteFault.NONE));
+        });
     List<SiteReport> reports =
         entries.values().stream().flatMap(entry -> entry.report().stream()).toList();
     sites
         .leftOut()
-        .forEach(
-            (site, fault) ->
-                entries.put(site, new SiteReportJson.Entry(site, Optional.empty(), fault)));
+        .forEach((site, fault) ->
+            entries.put(site, new SiteReportJson.Entry(site, Optional.empty(), fault)));
     output
         .console()
         .print(

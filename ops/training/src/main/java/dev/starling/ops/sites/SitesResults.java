@@ -116,10 +116,8 @@ final class SitesResults {
     curve().ifPresent(curve -> output.say(SitesText.ending(curve)));
     String observer = observer();
     List<SiteReportJson.Entry> entries = entries(observer);
-    entries.forEach(
-        entry ->
-            warnOf(
-                entry, mixed, chosen.filter(outcome -> outcome.mean().modelsDiffer()).isPresent()));
+    entries.forEach(entry ->
+        warnOf(entry, mixed, chosen.filter(outcome -> outcome.mean().modelsDiffer()).isPresent()));
     choice.warnings().forEach(output::warn);
     // An invalid outcome may be of a site that no other has listed.
     choice
@@ -168,10 +166,9 @@ final class SitesResults {
     if (mixed.isEmpty()) {
       boolean mayCome =
           entries.stream()
-              .anyMatch(
-                  entry ->
-                      entry.fault().hasKind(SiteFault.UNREACHABLE)
-                          || entry.fault().hasKind(SiteFault.DISK));
+              .anyMatch(entry ->
+                  entry.fault().hasKind(SiteFault.UNREACHABLE)
+                      || entry.fault().hasKind(SiteFault.DISK));
       throw SitesText.failure(
           "the sites released no model: "
               + reasons()
@@ -264,14 +261,13 @@ final class SitesResults {
 
   private String reasons() {
     Map<String, List<String>> sitesByReason = new LinkedHashMap<>();
-    sites.forEach(
-        (name, latest) -> {
-          String reason =
-              latest.answer() instanceof Answer.Outcome outcome
-                  ? outcome.mean().withheld()
-                  : SitesText.fault(latest.answer()).text();
-          sitesByReason.computeIfAbsent(reason, any -> new ArrayList<>()).add(name);
-        });
+    sites.forEach((name, latest) -> {
+      String reason =
+          latest.answer() instanceof Answer.Outcome outcome
+              ? outcome.mean().withheld()
+              : SitesText.fault(latest.answer()).text();
+      sitesByReason.computeIfAbsent(reason, any -> new ArrayList<>()).add(name);
+    });
     return sitesByReason.entrySet().stream()
         .map(reason -> SitesText.named(reason.getValue()) + ": " + reason.getKey())
         .collect(Collectors.joining("; "));
@@ -287,11 +283,10 @@ final class SitesResults {
         .min(
             Comparator.comparing((String name) -> !outcomes.containsKey(name))
                 .thenComparing(name -> sites.get(name).silences())
-                .thenComparing(
-                    name ->
-                        sites.get(name).view().stream()
-                            .mapToDouble(Participation::absentSeconds)
-                            .sum()))
+                .thenComparing(name ->
+                    sites.get(name).view().stream()
+                        .mapToDouble(Participation::absentSeconds)
+                        .sum()))
         .orElse("");
   }
 

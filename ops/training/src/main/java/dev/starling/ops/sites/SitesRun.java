@@ -149,12 +149,11 @@ public record SitesRun(KnownSites known, SitesOutput output) {
     SortedMap<String, Answer> answers =
         sites.askUntilOneAnswers(new Question.Start(known.client().credentials().sign(request)));
     List<String> refusals = new ArrayList<>();
-    answers.forEach(
-        (site, answer) -> {
-          if (!(answer instanceof Answer.Done) && !SitesText.fault(answer).mayPass()) {
-            refusals.add("site " + site + ": " + SitesText.fault(answer).text());
-          }
-        });
+    answers.forEach((site, answer) -> {
+      if (!(answer instanceof Answer.Done) && !SitesText.fault(answer).mayPass()) {
+        refusals.add("site " + site + ": " + SitesText.fault(answer).text());
+      }
+    });
     if (answers.size() - refusals.size() < request.quorum()) {
       sites.ask(new Question.StopRun(request.runId()));
       throw SitesText.failure(CANNOT_START + ": " + String.join("; ", refusals), ExitCode.FAILED);

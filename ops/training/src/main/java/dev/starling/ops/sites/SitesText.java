@@ -82,14 +82,13 @@ final class SitesText {
     return curve.points().stream()
         .filter(point -> point.updates() == curve.bestUpdates())
         .findFirst()
-        .map(
-            best ->
-                String.format(
-                    Locale.ROOT,
-                    "%s; the best model has the loss %.4f, after %,d updates",
-                    plateau,
-                    best.loss(),
-                    best.updates()))
+        .map(best ->
+            String.format(
+                Locale.ROOT,
+                "%s; the best model has the loss %.4f, after %,d updates",
+                plateau,
+                best.loss(),
+                best.updates()))
         .orElse(plateau);
   }
 

@@ -29,9 +29,8 @@ public final class TopologyText {
   public static String list(Map<String, String> forms) {
     int width = forms.keySet().stream().mapToInt(String::length).max().orElse(0);
     StringBuilder text = new StringBuilder();
-    forms.forEach(
-        (form, meaning) ->
-            text.append(String.format(Locale.ROOT, "%-" + (width + 2) + "s%s%n", form, meaning)));
+    forms.forEach((form, meaning) ->
+        text.append(String.format(Locale.ROOT, "%-" + (width + 2) + "s%s%n", form, meaning)));
     return text.toString();
   }
 
@@ -145,14 +144,13 @@ public final class TopologyText {
       root.put("rho", facts.rho());
       root.put("spectralGap", 1 - facts.rho());
     }
-    forecast.ifPresent(
-        each ->
-            root.putObject("staleness")
-                .put("atEqualRates", each.atEqualRates())
-                .put("relativeError", each.relativeError())
-                .put("target", each.target())
-                .put("updateRate", each.updateRate())
-                .put("requiredGossipRate", each.requiredGossipRate()));
+    forecast.ifPresent(each ->
+        root.putObject("staleness")
+            .put("atEqualRates", each.atEqualRates())
+            .put("relativeError", each.relativeError())
+            .put("target", each.target())
+            .put("updateRate", each.updateRate())
+            .put("requiredGossipRate", each.requiredGossipRate()));
     return root.toString();
   }
 

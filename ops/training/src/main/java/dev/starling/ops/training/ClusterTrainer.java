@@ -155,18 +155,16 @@ public record ClusterTrainer(
     @Override
     public void readModels(RunResult result, LearnerModels models) {
       int first = models.expect(result.validation());
-      node.readLearners(
-          learner -> {
-            if (learner.id() == first) {
-              models.keep(learner);
-            }
-          });
-      node.readLearners(
-          learner -> {
-            if (learner.id() != first) {
-              models.keep(learner);
-            }
-          });
+      node.readLearners(learner -> {
+        if (learner.id() == first) {
+          models.keep(learner);
+        }
+      });
+      node.readLearners(learner -> {
+        if (learner.id() != first) {
+          models.keep(learner);
+        }
+      });
     }
   }
 }

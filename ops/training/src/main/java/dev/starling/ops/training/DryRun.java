@@ -16,19 +16,17 @@ public final class DryRun {
     if (isJson) {
       ObjectNode json = JsonNodeFactory.instance.objectNode();
       ArrayNode list = json.putArray("derived");
-      values.forEach(
-          each ->
-              list.addObject()
-                  .put("key", each.key())
-                  .put("value", each.value())
-                  .put("reason", each.reason()));
+      values.forEach(each ->
+          list.addObject()
+              .put("key", each.key())
+              .put("value", each.value())
+              .put("reason", each.reason()));
       console.println(json.toPrettyString());
     } else {
-      values.forEach(
-          each ->
-              console
-                  .result()
-                  .printf("%-33s # %s%n", each.key() + " = " + each.value(), each.reason()));
+      values.forEach(each ->
+          console
+              .result()
+              .printf("%-33s # %s%n", each.key() + " = " + each.value(), each.reason()));
     }
     console.result().flush();
   }

@@ -100,31 +100,28 @@ final class FollowedRun implements AutoCloseable {
       throws InterruptedException {
     interruption.answerWith(() -> place.endRun(run.id()));
     rows.onCluster(place::status);
-    follower.onLoading(
-        node -> {
-          String line =
-              LoadingLines.line(
-                  "node "
-                      + node.node()
-                      + (node.isReceiving() ? " is receiving the data" : " is reading the data"),
-                  node.share());
-          view.showLoading(line);
-          if (interruption.isRequested()) {
-            place.endRun(run.id());
-          }
-        });
-    follower.onQueued(
-        queued -> {
-          showPlace(queued);
-          if (interruption.isRequested()) {
-            place.endRun(run.id());
-          }
-        });
-    follower.onAccepted(
-        () -> {
-          startNotice.run();
-          interruption.allowExitOnHangUp();
-        });
+    follower.onLoading(node -> {
+      String line =
+          LoadingLines.line(
+              "node "
+                  + node.node()
+                  + (node.isReceiving() ? " is receiving the data" : " is reading the data"),
+              node.share());
+      view.showLoading(line);
+      if (interruption.isRequested()) {
+        place.endRun(run.id());
+      }
+    });
+    follower.onQueued(queued -> {
+      showPlace(queued);
+      if (interruption.isRequested()) {
+        place.endRun(run.id());
+      }
+    });
+    follower.onAccepted(() -> {
+      startNotice.run();
+      interruption.allowExitOnHangUp();
+    });
     view.countEpochs(assembly.epochsPerUpdate());
     RunResult result = awaitResult(place, rows);
     interruption.note();
@@ -146,9 +143,8 @@ final class FollowedRun implements AutoCloseable {
       saved
           .flatMap(
               learner -> scoreAllRows(assembly, learner, directory, place.tableWorkers(result)))
-          .ifPresent(
-              all ->
-                  finished.accept(Outcome.of(run, all.in(result), links).with(all.predictions())));
+          .ifPresent(all ->
+              finished.accept(Outcome.of(run, all.in(result), links).with(all.predictions())));
     }
     release(place, run, result, models, console);
   }

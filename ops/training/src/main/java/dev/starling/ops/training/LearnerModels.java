@@ -120,9 +120,8 @@ final class LearnerModels {
     Optional<Integer> saved = representative(validation);
     saved
         .filter(learner -> learner != first)
-        .ifPresent(
-            learner ->
-                directory.writeModel(directory.model(), NpyFile.read(directory.model(learner))));
+        .ifPresent(learner ->
+            directory.writeModel(directory.model(), NpyFile.read(directory.model(learner))));
     List<Integer> healthy =
         validation.stream()
             .filter(score -> !score.quarantined())

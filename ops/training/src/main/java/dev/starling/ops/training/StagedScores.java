@@ -77,18 +77,17 @@ record StagedScores(RunAssembly assembly, RunDirectory directory) {
     int stages = assembly.description().stages();
     Map<Integer, Evaluation> copies = new HashMap<>();
     return scores.stream()
-        .map(
-            score -> {
-              int first = score.learner() - score.learner() % stages;
-              Evaluation copy = copies.computeIfAbsent(first, from -> evaluate(from, part));
-              return new LearnerScore(
-                  score.learner(),
-                  score.updates(),
-                  copy.loss(),
-                  copy.accuracy(),
-                  score.quarantined(),
-                  score.passDelay());
-            })
+        .map(score -> {
+          int first = score.learner() - score.learner() % stages;
+          Evaluation copy = copies.computeIfAbsent(first, from -> evaluate(from, part));
+          return new LearnerScore(
+              score.learner(),
+              score.updates(),
+              copy.loss(),
+              copy.accuracy(),
+              score.quarantined(),
+              score.passDelay());
+        })
         .toList();
   }
 

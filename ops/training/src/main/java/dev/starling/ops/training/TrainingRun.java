@@ -125,11 +125,10 @@ public final class TrainingRun {
       return trainer.outlivesClient() ? RunLock.share(directory) : RunLock.claim(directory);
     }
     RunLock lock = RunLock.claimEmpty(directory);
-    interruption.endAfter(
-        () -> {
-          ResultFiles.discard(directory, new RunFailedException("", null));
-          lock.close();
-        });
+    interruption.endAfter(() -> {
+      ResultFiles.discard(directory, new RunFailedException("", null));
+      lock.close();
+    });
     return lock;
   }
 
@@ -192,13 +191,12 @@ public final class TrainingRun {
       rows.addAll(request.begun().rows());
     }
     model = ModelFiles.of(directory, assembly);
-    interruption.noticeWith(
-        () ->
-            console
-                .people()
-                .println(
-                    (console.isTerminal() ? "\n" : "")
-                        + "starling: stopping: writing the results; press again to exit immediately"));
+    interruption.noticeWith(() ->
+        console
+            .people()
+            .println(
+                (console.isTerminal() ? "\n" : "")
+                    + "starling: stopping: writing the results; press again to exit immediately"));
     request.config().announced().forEach(value -> say(value.toString()));
     Split split = tellSplit(assembly);
     page.showPartitions(split.table());
@@ -458,29 +456,26 @@ public final class TrainingRun {
       interruption.detachOnHangUp();
     }
     if (trainer instanceof RemoteTrainer remote) {
-      remote.onAccepted(
-          () -> {
-            if (detaches && !interruption.isRequested()) {
-              throw new Detached();
-            }
-            say(
-                "run %s continues if this terminal closes; reattach with: %s"
-                    .formatted(run.id(), resumeCommand()));
-          });
+      remote.onAccepted(() -> {
+        if (detaches && !interruption.isRequested()) {
+          throw new Detached();
+        }
+        say(
+            "run %s continues if this terminal closes; reattach with: %s"
+                .formatted(run.id(), resumeCommand()));
+      });
     }
     EarlierRun begun = request.begun();
     try (MetricsCsv metrics = begun == null ? directory.openMetrics() : begun.openMetrics()) {
       trainer.train(
           assembly,
           directory,
-          page.showing(
-              row ->
-                  (begun == null ? Optional.of(row) : begun.following(row).filter(this::isNew))
-                      .ifPresent(
-                          whole -> {
-                            metrics.append(whole);
-                            rows.add(whole);
-                          })),
+          page.showing(row ->
+              (begun == null ? Optional.of(row) : begun.following(row).filter(this::isNew))
+                  .ifPresent(whole -> {
+                    metrics.append(whole);
+                    rows.add(whole);
+                  })),
           result -> {
             interruption.stopOnHangUp();
             page.enter("fetching the models");

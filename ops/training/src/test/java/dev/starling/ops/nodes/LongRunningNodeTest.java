@@ -39,14 +39,13 @@ class LongRunningNodeTest {
             Timeline.NONE,
             started -> {});
     CompletableFuture<ExitCode> end =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                return node.run();
-              } catch (InterruptedException interrupted) {
-                throw new IllegalStateException(interrupted);
-              }
-            });
+        CompletableFuture.supplyAsync(() -> {
+          try {
+            return node.run();
+          } catch (InterruptedException interrupted) {
+            throw new IllegalStateException(interrupted);
+          }
+        });
     try {
       assertThat(end.copy().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join())
           .isEqualTo(ExitCode.OK);

@@ -105,12 +105,11 @@ class PreprocessingPropertyTest {
     DataSet asInTraining = DataSources.readAll(DataSource.parse(others), fitted, warning -> {});
     List<DataSet> asInPredict = new ArrayList<>();
     PredictionInputs.open(SourceSpec.parse(others), model.data())
-        .forEachBlock(
-            block -> {
-              for (int row = 0; row < block.rows().size(); row++) {
-                asInPredict.add(block.rows().subset(new int[] {row}));
-              }
-            });
+        .forEachBlock(block -> {
+          for (int row = 0; row < block.rows().size(); row++) {
+            asInPredict.add(block.rows().subset(new int[] {row}));
+          }
+        });
     float[] theta = new float[model.parameters()];
     for (int i = 0; i < theta.length; i++) {
       theta[i] = (float) (0.3 * random.nextGaussian());

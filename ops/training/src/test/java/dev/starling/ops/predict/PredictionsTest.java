@@ -225,10 +225,9 @@ class PredictionsTest {
     Path file = folder.resolve("told.csv");
     Files.writeString(file, "old,prediction");
     PredictionInput wrong = input(WEIGHT, "height\n1\n2\ntall\n");
-    assertThatThrownBy(
-            () ->
-                OutputFile.write(
-                    file, Interruption.none(), out -> on(2, WEIGHT).write(wrong, CSV, out)))
+    assertThatThrownBy(() ->
+            OutputFile.write(
+                file, Interruption.none(), out -> on(2, WEIGHT).write(wrong, CSV, out)))
         .isInstanceOf(DataException.class)
         .hasMessageContaining("row 4, height contains 'tall'");
     assertThat(file).hasContent("old,prediction");

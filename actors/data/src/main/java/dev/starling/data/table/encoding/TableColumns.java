@@ -287,10 +287,9 @@ public final class TableColumns {
       List<ColumnEncoder> after,
       List<String> notes) {
     categoriesNote(format, options, before)
-        .ifPresent(
-            outdated ->
-                Collections.replaceAll(
-                    notes, outdated, categoriesNote(format, options, after).orElseThrow()));
+        .ifPresent(outdated ->
+            Collections.replaceAll(
+                notes, outdated, categoriesNote(format, options, after).orElseThrow()));
   }
 
   private static Optional<String> categoriesNote(
@@ -312,10 +311,9 @@ public final class TableColumns {
     String first =
         columns.stream()
             .limit(MAX_LISTED)
-            .map(
-                encoder ->
-                    "%,d in %s"
-                        .formatted(count.applyAsLong(encoder), format.describe(encoder.column())))
+            .map(encoder ->
+                "%,d in %s"
+                    .formatted(count.applyAsLong(encoder), format.describe(encoder.column())))
             .collect(Collectors.joining(", "));
     int more = columns.size() - MAX_LISTED;
     return more > 0

@@ -96,21 +96,20 @@ public final class CommonTypes {
         .forEach(column -> mixed.remove(column.name()));
     Map<String, String> common = new HashMap<>();
     List<Note> notes = new ArrayList<>();
-    stored.forEach(
-        (name, types) -> {
-          String type = Collections.max(types, Comparator.comparingInt(DataSchema.UNITS::indexOf));
-          if (known != null && DataSchema.UNITS.contains(type)) {
-            if (features.stream().anyMatch(column -> column.name().equals(name))
-                && !known.units().containsKey(name)) {
-              notes.add(
-                  Note.warning(
-                      "column '%s' holds durations in %s, and the model records no unit; check that it was trained on the same"
-                          .formatted(name, type)));
-            }
-            type = known.units().getOrDefault(name, type);
-          }
-          common.put(name, type);
-        });
+    stored.forEach((name, types) -> {
+      String type = Collections.max(types, Comparator.comparingInt(DataSchema.UNITS::indexOf));
+      if (known != null && DataSchema.UNITS.contains(type)) {
+        if (features.stream().anyMatch(column -> column.name().equals(name))
+            && !known.units().containsKey(name)) {
+          notes.add(
+              Note.warning(
+                  "column '%s' holds durations in %s, and the model records no unit; check that it was trained on the same"
+                      .formatted(name, type)));
+        }
+        type = known.units().getOrDefault(name, type);
+      }
+      common.put(name, type);
+    });
     IntStream.range(0, inputs.size())
         .filter(i -> inputs.get(i) instanceof ParquetInput)
         .boxed()
@@ -118,12 +117,11 @@ public final class CommonTypes {
         .distinct()
         .forEach(notes::add);
     return formats.stream()
-        .map(
-            own ->
-                TableFormatBuilder.builder(own.withNotes(notes))
-                    .storage(common)
-                    .conversions(conversions(own, stored, common, mixed, options.numbers(own)))
-                    .build())
+        .map(own ->
+            TableFormatBuilder.builder(own.withNotes(notes))
+                .storage(common)
+                .conversions(conversions(own, stored, common, mixed, options.numbers(own)))
+                .build())
         .toList();
   }
 
@@ -135,15 +133,13 @@ public final class CommonTypes {
   static Stream<Note> assumedUnits(TableFormat file, DataSchema known) {
     Map<String, String> units = known == null ? Map.of() : known.units();
     return file.names().stream()
-        .filter(
-            name ->
-                units.containsKey(name)
-                    && !DataSchema.UNITS.contains(file.storage().getOrDefault(name, "")))
-        .map(
-            name ->
-                Note.warning(
-                    "column '%s' has no unit, and is read as durations in %s, as in training"
-                        .formatted(name, units.get(name))));
+        .filter(name ->
+            units.containsKey(name)
+                && !DataSchema.UNITS.contains(file.storage().getOrDefault(name, "")))
+        .map(name ->
+            Note.warning(
+                "column '%s' has no unit, and is read as durations in %s, as in training"
+                    .formatted(name, units.get(name))));
   }
 
   /** Returns whether a model tells 7 from 7.0, or has fractions, which match only if typed. */
@@ -204,12 +200,11 @@ public final class CommonTypes {
     }
     Map<String, String> storage = new HashMap<>();
     IntStream.range(0, format.columns())
-        .forEach(
-            i ->
-                typesOf(
-                        rows.stream().filter(row -> i < row.size()).map(row -> row.get(i)),
-                        new NumberText(format.decimalComma()))
-                    .forEach(type -> storage.merge(format.nameOf(i), type, (one, other) -> TEXT)));
+        .forEach(i ->
+            typesOf(
+                    rows.stream().filter(row -> i < row.size()).map(row -> row.get(i)),
+                    new NumberText(format.decimalComma()))
+                .forEach(type -> storage.merge(format.nameOf(i), type, (one, other) -> TEXT)));
     return storage;
   }
 

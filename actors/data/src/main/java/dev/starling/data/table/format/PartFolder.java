@@ -113,13 +113,11 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
     }
     return entries.stream()
         .sorted(
-            Comparator.comparing(
-                entry ->
-                    NUMBER
-                        .matcher(nameOf(entry))
-                        .replaceAll(
-                            digits ->
-                                "0".repeat(Math.max(0, 20 - digits.group().length())) + "$0")))
+            Comparator.comparing(entry ->
+                NUMBER
+                    .matcher(nameOf(entry))
+                    .replaceAll(
+                        digits -> "0".repeat(Math.max(0, 20 - digits.group().length())) + "$0")))
         .toList();
   }
 
@@ -135,10 +133,8 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
   /** Returns whether there are parts, with {@code _SUCCESS} or a name such as part-00000. */
   public boolean isMarked() {
     return parts.stream()
-        .anyMatch(
-            part ->
-                PART.matcher(nameOf(part.path())).matches()
-                    || Files.exists(path.resolve("_SUCCESS")));
+        .anyMatch(part ->
+            PART.matcher(nameOf(part.path())).matches() || Files.exists(path.resolve("_SUCCESS")));
   }
 
   /** Returns whether the folder is marked, is the root of a table format, or has only parts. */
@@ -198,12 +194,10 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
 
   private void requirePlainFolder() {
     DeadFiles.formatOf(path)
-        .ifPresent(
-            format -> {
-              throw refused(
-                  "is %s, whose files may hold deleted rows; %s"
-                      .formatted(format, DeadFiles.ADVICE));
-            });
+        .ifPresent(format -> {
+          throw refused(
+              "is %s, whose files may hold deleted rows; %s".formatted(format, DeadFiles.ADVICE));
+        });
     if (Files.exists(path.resolve("_temporary")) && !Files.exists(path.resolve("_SUCCESS"))) {
       throw refused(
           "has _temporary but no _SUCCESS, so parts may be missing; let the job that writes it finish");
@@ -239,9 +233,8 @@ public record PartFolder(Path path, List<Part> parts, List<Path> skipped) {
   private void requireLineEnds(List<Part> filled, List<Note> notes) {
     List<Part> plain =
         filled.stream()
-            .filter(
-                part ->
-                    Compression.withoutExtension(nameOf(part.path())).equals(nameOf(part.path())))
+            .filter(part ->
+                Compression.withoutExtension(nameOf(part.path())).equals(nameOf(part.path())))
             .toList();
     List<Part> open = plain.stream().filter(part -> !endsLine(part.path())).toList();
     if (!open.isEmpty() && open.size() < plain.size()) {

@@ -121,13 +121,12 @@ public final class PartTable extends TableInput {
     boolean hasTypes = options.reading().has(ReadingRule.STORED_TYPES);
     mixedKeys =
         keys.stream()
-            .filter(
-                key ->
-                    hasTypes
-                        && CommonTypes.differ(
-                            CommonTypes.typesOf(
-                                parts.stream().map(part -> part.partition().get(key)),
-                                options.numbers(model))))
+            .filter(key ->
+                hasTypes
+                    && CommonTypes.differ(
+                        CommonTypes.typesOf(
+                            parts.stream().map(part -> part.partition().get(key)),
+                            options.numbers(model))))
             .collect(Collectors.toSet());
     List<String> names = Stream.concat(columns.stream(), keys.stream()).toList();
     List<TableFormat> declaring = hasTypes ? all : List.of(model);
@@ -258,13 +257,12 @@ public final class PartTable extends TableInput {
       return Optional.empty();
     }
     Set<Optional<ParquetType>> types = new HashSet<>();
-    inputs.forEach(
-        (part, input) -> {
-          int place = formats.get(part).names().indexOf(columns.get(column));
-          if (place >= 0) {
-            types.add(input.declaredType(place));
-          }
-        });
+    inputs.forEach((part, input) -> {
+      int place = formats.get(part).names().indexOf(columns.get(column));
+      if (place >= 0) {
+        types.add(input.declaredType(place));
+      }
+    });
     return types.size() == 1 ? types.iterator().next() : Optional.empty();
   }
 
@@ -307,10 +305,8 @@ public final class PartTable extends TableInput {
                         : ofFolder(part, column, block.rows(), ofTable.numbers()));
     Consumer<Supplier<ColumnBlock>> ownTasks =
         task ->
-            tasks.accept(
-                () ->
-                    arranged.apply(
-                        own.converted(requireWholeRows(part, folder.reading(part, task)))));
+            tasks.accept(() ->
+                arranged.apply(own.converted(requireWholeRows(part, folder.reading(part, task)))));
     return folder.reading(
         part, () -> input.submit(own.isDelimited() ? own.ofPart() : own, ofPart, ownTasks));
   }
@@ -371,15 +367,14 @@ public final class PartTable extends TableInput {
     names.stream()
         .filter(Predicate.not(Set.copyOf(allowed)::contains))
         .findFirst()
-        .ifPresent(
-            name -> {
-              throw folder.numbered(
-                  part,
-                  new DataException(
-                          "%s has a column '%s', unlike %s%s"
-                              .formatted(part.path(), name, other.path(), rule))
-                      .sharing("the file differs in its columns from another part" + rule));
-            });
+        .ifPresent(name -> {
+          throw folder.numbered(
+              part,
+              new DataException(
+                      "%s has a column '%s', unlike %s%s"
+                          .formatted(part.path(), name, other.path(), rule))
+                  .sharing("the file differs in its columns from another part" + rule));
+        });
   }
 
   /**

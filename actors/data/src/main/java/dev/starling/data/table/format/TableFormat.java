@@ -245,13 +245,12 @@ public record TableFormat(
    */
   public List<Integer> columnsOf(List<String> wanted, String file) {
     return ColumnList.resolve(wanted, names).stream()
-        .flatMap(
-            name ->
-                isOfList(name) && !names.contains(name)
-                    ? IntStream.range(0, names.size())
-                        .filter(i -> names.get(i).startsWith(name + "."))
-                        .boxed()
-                    : Stream.of(columnOf(name, file)))
+        .flatMap(name ->
+            isOfList(name) && !names.contains(name)
+                ? IntStream.range(0, names.size())
+                    .filter(i -> names.get(i).startsWith(name + "."))
+                    .boxed()
+                : Stream.of(columnOf(name, file)))
         .toList();
   }
 

@@ -177,12 +177,11 @@ public abstract class TableInput {
                 format,
                 selection,
                 decoding ->
-                    tasks.accept(
-                        () -> {
-                          ColumnBlock block = format.converted(decoding.get());
-                          T result = work.apply(block);
-                          return () -> sink.accept(block, result);
-                        })),
+                    tasks.accept(() -> {
+                      ColumnBlock block = format.converted(decoding.get());
+                      T result = work.apply(block);
+                      return () -> sink.accept(block, result);
+                    })),
         Runnable::run);
   }
 

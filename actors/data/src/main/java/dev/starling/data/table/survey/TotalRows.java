@@ -157,11 +157,10 @@ public final class TotalRows {
   private static String[] labels(Column column) {
     return IntStream.range(0, column.entries())
         .mapToObj(entry -> Double.isNaN(column.number(entry)) ? column.text(entry) : "")
-        .map(
-            cell ->
-                !cell.isEmpty() && cell.length() <= MAX_LABEL_CHARS && LABEL.matcher(cell).matches()
-                    ? cell.toLowerCase(Locale.ROOT)
-                    : "")
+        .map(cell ->
+            !cell.isEmpty() && cell.length() <= MAX_LABEL_CHARS && LABEL.matcher(cell).matches()
+                ? cell.toLowerCase(Locale.ROOT)
+                : "")
         .toArray(String[]::new);
   }
 

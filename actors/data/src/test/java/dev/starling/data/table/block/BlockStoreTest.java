@@ -39,19 +39,18 @@ class BlockStoreTest {
       }
       for (int pass = 0; pass < 2; pass++) {
         List<String> read = new ArrayList<>();
-        store.forEach(
-            all -> {
-              ColumnBlock block = all.select(row -> row % 2 == 0);
-              Column cells = block.column(0);
-              for (int row = 0; row < block.rows(); row++) {
-                read.add(
-                    block.lines()[row]
-                        + " "
-                        + cells.textInRow(row)
-                        + " "
-                        + cells.number(cells.codes()[row]));
-              }
-            });
+        store.forEach(all -> {
+          ColumnBlock block = all.select(row -> row % 2 == 0);
+          Column cells = block.column(0);
+          for (int row = 0; row < block.rows(); row++) {
+            read.add(
+                block.lines()[row]
+                    + " "
+                    + cells.textInRow(row)
+                    + " "
+                    + cells.number(cells.codes()[row]));
+          }
+        });
         assertThat(read).isEqualTo(written);
       }
     }

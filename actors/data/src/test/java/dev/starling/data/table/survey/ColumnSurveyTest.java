@@ -24,11 +24,10 @@ class ColumnSurveyTest {
       int rowsPerOther = 1 << random.nextInt(12);
       List<String> cells =
           IntStream.range(0, 1200)
-              .mapToObj(
-                  row ->
-                      random.nextInt(rowsPerOther) == 0
-                          ? OTHERS.get(random.nextInt(OTHERS.size()))
-                          : "" + random.nextInt(distinct))
+              .mapToObj(row ->
+                  random.nextInt(rowsPerOther) == 0
+                      ? OTHERS.get(random.nextInt(OTHERS.size()))
+                      : "" + random.nextInt(distinct))
               .toList();
 
       assertThat(survey(cells, cells.size()))

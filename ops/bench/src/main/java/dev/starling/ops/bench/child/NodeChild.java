@@ -117,12 +117,11 @@ public final class NodeChild {
 
   private String read() {
     long[] sums = new long[3];
-    node.readLearners(
-        learner -> {
-          sums[0]++;
-          sums[1] += learner.counters().get(LearnerCounter.PUSHES_MIXED);
-          sums[2] += learner.counters().get(LearnerCounter.STEPS);
-        });
+    node.readLearners(learner -> {
+      sums[0]++;
+      sums[1] += learner.counters().get(LearnerCounter.PUSHES_MIXED);
+      sums[2] += learner.counters().get(LearnerCounter.STEPS);
+    });
     long nowNs = SystemNanoClock.INSTANCE.nanoTime();
     long bytes = meter.mixedBytes();
     Histogram agesNs = meter.takeAgesNs();

@@ -46,10 +46,8 @@ final class TorchLanTrainer implements LanTrainer {
     try (ChildGroup ranks =
             TorchScript.start(
                     SCRIPT, LanWorkload.NODES, rank -> arguments(rank, seed, port), lan::prefix)
-                .orElseThrow(
-                    () ->
-                        new IllegalStateException(
-                            "PyTorch did not start in the network namespaces"));
+                .orElseThrow(() ->
+                    new IllegalStateException("PyTorch did not start in the network namespaces"));
         Throttle unused =
             hasStraggler
                 ? Throttle.of(ranks.children().get(LanWorkload.NODES - 1).handle())

@@ -84,13 +84,9 @@ public final class LanTransferBenchmark extends Benchmark {
   public List<Comparison> comparisons(Pace pace) {
     return (pace.small() ? List.of(WITHOUT_BBR) : CASES)
         .stream()
-            .map(
-                each ->
-                    new Comparison(
-                        each.name(),
-                        "bytes of model/s",
-                        () -> contenders(each, pace),
-                        each.limit()))
+            .map(each ->
+                new Comparison(
+                    each.name(), "bytes of model/s", () -> contenders(each, pace), each.limit()))
             .toList();
   }
 

@@ -174,10 +174,8 @@ final class NodeGroup implements AutoCloseable {
   private List<Reading> read() {
     nodes.forEach(node -> node.tell("read"));
     return nodes.stream()
-        .map(
-            node ->
-                new Reading(
-                    Orders.decode(node.answer(), NodeChild.Reading.class), node.cpuSeconds()))
+        .map(node ->
+            new Reading(Orders.decode(node.answer(), NodeChild.Reading.class), node.cpuSeconds()))
         .toList();
   }
 

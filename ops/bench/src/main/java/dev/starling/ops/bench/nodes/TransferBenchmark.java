@@ -23,10 +23,8 @@ public final class TransferBenchmark extends Benchmark {
   public List<Comparison> comparisons(Pace pace) {
     String limit = "the media driver's flow control; then copy, check, scale and add";
     return TransferCase.all(pace).stream()
-        .map(
-            each ->
-                new Comparison(
-                    each.name(), "bytes of model/s", () -> contenders(each, pace), limit))
+        .map(each ->
+            new Comparison(each.name(), "bytes of model/s", () -> contenders(each, pace), limit))
         .toList();
   }
 

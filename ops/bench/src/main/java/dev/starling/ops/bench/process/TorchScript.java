@@ -78,9 +78,8 @@ public final class TorchScript {
 
   /** Returns the source of a script that is a resource of the parent package. */
   public static String text(String script) {
-    return Uncheck.get(
-        () ->
-            IOUtils.toString(
-                TorchScript.class.getResource(RESOURCES + script), StandardCharsets.UTF_8));
+    return Uncheck.get(() ->
+        IOUtils.toString(
+            TorchScript.class.getResource(RESOURCES + script), StandardCharsets.UTF_8));
   }
 }

@@ -29,10 +29,9 @@ final class StepBaselines {
         List.of(
             step.model(), optimizer, step.batch(), data.features(), data.classes(), data.size());
     return TorchScript.start("sgd_torch.py", 1, rank -> arguments, rank -> List.of())
-        .map(
-            script -> {
-              boolean isFused = !script.children().get(0).greeting().endsWith(NOT_FUSED);
-              return script.as("PyTorch" + (isFused ? "" : NOT_FUSED), rank -> "");
-            });
+        .map(script -> {
+          boolean isFused = !script.children().get(0).greeting().endsWith(NOT_FUSED);
+          return script.as("PyTorch" + (isFused ? "" : NOT_FUSED), rank -> "");
+        });
   }
 }

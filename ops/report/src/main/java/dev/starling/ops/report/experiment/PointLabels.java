@@ -29,26 +29,25 @@ final class PointLabels {
     Map<String, List<SweepPoint>> arms =
         experiment.points().stream().collect(Collectors.groupingBy(SweepPoint::arm));
     Map<SweepPoint, String> labels = new HashMap<>();
-    arms.forEach(
-        (arm, points) -> {
-          Optional<SweepKey> position = along.apply(points);
-          Collection<List<SweepPoint>> places =
-              points.stream()
-                  .collect(Collectors.groupingBy(point -> position.map(point::setting)))
-                  .values();
-          List<SweepKey> varied =
-              experiment.keys().stream()
-                  .filter(key -> places.stream().anyMatch(place -> differs(key, place)))
-                  .toList();
-          for (SweepPoint point : points) {
-            List<String> words = new ArrayList<>();
-            if (arms.size() > 1 || varied.isEmpty()) {
-              words.add(arm);
-            }
-            varied.forEach(key -> words.add(shortName(key) + " = " + point.setting(key)));
-            labels.put(point, String.join(", ", words));
-          }
-        });
+    arms.forEach((arm, points) -> {
+      Optional<SweepKey> position = along.apply(points);
+      Collection<List<SweepPoint>> places =
+          points.stream()
+              .collect(Collectors.groupingBy(point -> position.map(point::setting)))
+              .values();
+      List<SweepKey> varied =
+          experiment.keys().stream()
+              .filter(key -> places.stream().anyMatch(place -> differs(key, place)))
+              .toList();
+      for (SweepPoint point : points) {
+        List<String> words = new ArrayList<>();
+        if (arms.size() > 1 || varied.isEmpty()) {
+          words.add(arm);
+        }
+        varied.forEach(key -> words.add(shortName(key) + " = " + point.setting(key)));
+        labels.put(point, String.join(", ", words));
+      }
+    });
     return labels;
   }
 
@@ -66,10 +65,9 @@ final class PointLabels {
     }
     List<SweepKey> numbers =
         swept.stream()
-            .filter(
-                key ->
-                    !key.isTechnical()
-                        && arm.stream().allMatch(point -> Double.isFinite(point.number(key))))
+            .filter(key ->
+                !key.isTechnical()
+                    && arm.stream().allMatch(point -> Double.isFinite(point.number(key))))
             .toList();
     return (numbers.isEmpty() ? swept : numbers).stream().reduce((earlier, later) -> later);
   }

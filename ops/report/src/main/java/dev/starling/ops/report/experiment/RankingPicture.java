@@ -45,11 +45,9 @@ final class RankingPicture {
     }
     String metric = experiment.figures().get(0).title();
     List<Plot> plots = new ArrayList<>();
-    panels.forEach(
-        (condition, tasks) ->
-            plots.add(
-                Plot.stacked(
-                    experiment.name() + "-" + condition, condition + ": " + metric, tasks)));
+    panels.forEach((condition, tasks) ->
+        plots.add(
+            Plot.stacked(experiment.name() + "-" + condition, condition + ": " + metric, tasks)));
     return plots;
   }
 
@@ -61,17 +59,16 @@ final class RankingPicture {
     List<Row> rows =
         arms(ranking)
             .sorted(ranking.figure().isBetterLarge() ? byMean.reversed() : byMean)
-            .map(
-                result ->
-                    new Row(
-                        notes.withRate(result.point().arm(), List.of(result.point())),
-                        SweepChart.low(result),
-                        result.measured().mean(),
-                        SweepChart.high(result),
-                        Stream.of(ranking, second)
-                            .filter(Objects::nonNull)
-                            .map(each -> mean(each, result.point()))
-                            .toList()))
+            .map(result ->
+                new Row(
+                    notes.withRate(result.point().arm(), List.of(result.point())),
+                    SweepChart.low(result),
+                    result.measured().mean(),
+                    SweepChart.high(result),
+                    Stream.of(ranking, second)
+                        .filter(Objects::nonNull)
+                        .map(each -> mean(each, result.point()))
+                        .toList()))
             .toList();
     String title = ranking.title() + ": " + ranking.figure().title();
     return new IntervalTable(title, second == null ? "" : second.figure().title(), false, rows)
@@ -83,11 +80,10 @@ final class RankingPicture {
     return arms(ranking)
         .filter(result -> result.point().equals(arm))
         .findFirst()
-        .map(
-            result ->
-                new Cell(
-                    String.format(Locale.ROOT, "%,.1f", result.measured().mean()),
-                    ranking.groups().get(0).contains(result)))
+        .map(result ->
+            new Cell(
+                String.format(Locale.ROOT, "%,.1f", result.measured().mean()),
+                ranking.groups().get(0).contains(result)))
         .orElse(new Cell("–", false));
   }
 

@@ -92,10 +92,8 @@ final class ResultsSection {
     settings.forEach(key -> cells.add(key.key()));
     experiment
         .figures()
-        .forEach(
-            figure ->
-                cells.add(
-                    figure.key() + (figure.unit().isEmpty() ? "" : " (" + figure.unit() + ")")));
+        .forEach(figure ->
+            cells.add(figure.key() + (figure.unit().isEmpty() ? "" : " (" + figure.unit() + ")")));
     cells.add("runs");
     if (rates.differ()) {
       cells.add("learning rate");
@@ -107,11 +105,10 @@ final class ResultsSection {
       SweepPoint point, List<SweepKey> settings, DerivedRates rates, List<SweepResult> results) {
     List<String> cells = new ArrayList<>(List.of(point.arm()));
     settings.forEach(key -> cells.add(SweepTable.setting(point, key)));
-    results.forEach(
-        result ->
-            cells.add(
-                cell(result)
-                    + (result.reference().isEmpty() ? "" : "; reference: " + result.reference())));
+    results.forEach(result ->
+        cells.add(
+            cell(result)
+                + (result.reference().isEmpty() ? "" : "; reference: " + result.reference())));
     cells.add(Integer.toString(point.seeds()));
     rates.of(List.of(point)).ifPresent(cells::add);
     return cells;

@@ -129,9 +129,8 @@ class MisleadingSweepTest {
 
   @Test
   void shouldRefuseTwoConditionsOfOneName() {
-    assertThatThrownBy(
-            () ->
-                run(1, "sweep.trial.condition=[\"x: network.loss=0.1\", \"x: network.loss=0.5\"]"))
+    assertThatThrownBy(() ->
+            run(1, "sweep.trial.condition=[\"x: network.loss=0.1\", \"x: network.loss=0.5\"]"))
         .hasMessageContainingAll("trial.condition = x", "two definitions");
   }
 
