@@ -63,6 +63,9 @@
     <typesafe.config.version>1.4.10</typesafe.config.version>
     <!-- ND4J brings OpenBLAS, and arrays over a vector's memory for users' DL4J networks. -->
     <nd4j.version>1.0.0-M2.1</nd4j.version>
+    <!-- The releases that ND4J is linked to. -->
+    <javacpp.version>1.5.7</javacpp.version>
+    <openblas.version>0.3.19-${javacpp.version}</openblas.version>
     <!-- Kryo is compact, and reads only registered classes, under fixed ids. -->
     <kryo.version>5.7.1</kryo.version>
     <picocli.version>4.7.7</picocli.version>
@@ -243,17 +246,6 @@
         <groupId>org.agrona</groupId>
         <artifactId>agrona</artifactId>
         <version>${agrona.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.nd4j</groupId>
-        <artifactId>nd4j-native</artifactId>
-        <version>${nd4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.nd4j</groupId>
-        <artifactId>nd4j-native</artifactId>
-        <version>${nd4j.version}</version>
-        <classifier>${platform.name}${nd4j.extension}</classifier>
       </dependency>
       <!-- ND4J asks for versions of these five that have known vulnerabilities or do not fit the fixed ones. -->
       <dependency>
@@ -736,9 +728,8 @@
   </build>
 
   <profiles>
-    <!-- The platform is that of the machine that builds Starling, or a program that depends on it, unless
-         -Djavacpp.platform names another. ND4J's POMs follow the same rule for the natives that they bring.
-         Later profiles override earlier ones. -->
+    <!-- The platform is that of the machine that builds Starling, or a program that depends on it. In
+         Starling's own build, -Djavacpp.platform names another. Later profiles override earlier ones. -->
     <profile>
       <id>on-arm64</id>
       <activation>
