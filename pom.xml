@@ -86,7 +86,7 @@
     <fastdoubleparser.version>2.0.1</fastdoubleparser.version>
     <juniversalchardet.version>2.5.2</juniversalchardet.version>
     <onnxruntime.version>1.32.0</onnxruntime.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <!-- Stalled clients hold none of Jetty's threads, as they would in the JDK's server. -->
     <jetty.version>12.1.16</jetty.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -412,7 +412,7 @@
         <version>${hdrhistogram.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
       </dependency>

@@ -3,7 +3,6 @@ package dev.starling.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.config.RunConfig;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ExitCode;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Natural partitions, early stopping and the defaults for small tables, through the command line.

@@ -2,7 +2,6 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.tls.Token;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.databind.ObjectMapper;
 
 /** The files for Docker, Kubernetes and systemd, as far as they can be read without these. */
 class ContainersTest {

@@ -3,8 +3,6 @@ package dev.starling.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.summary.Notice;
 import java.io.IOException;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** How the commands show the values that Starling derives. */
 class DerivedValuesEndToEndTest {
@@ -70,9 +70,9 @@ class DerivedValuesEndToEndTest {
             .readTree(succeed("simulate --dry-run --format json " + SMALL, "run").out())
             .at("/derived");
 
-    JsonNode split = derived.get(derived.findValuesAsText("key").indexOf("data.split"));
-    assertThat(split.get("value").asText()).isEqualTo("dirichlet:0.1");
-    assertThat(split.get("reason").asText()).contains("label skew");
+    JsonNode split = derived.get(derived.findValuesAsString("key").indexOf("data.split"));
+    assertThat(split.get("value").asString()).isEqualTo("dirichlet:0.1");
+    assertThat(split.get("reason").asString()).contains("label skew");
   }
 
   @Test

@@ -2,8 +2,6 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.rundir.RunDirectory;
@@ -18,6 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Evaluation preprocesses the run's data and other data as the model's description specifies. */
 class EvaluateEndToEndTest {
@@ -69,7 +69,7 @@ class EvaluateEndToEndTest {
     ObjectMapper mapper = new ObjectMapper();
     ObjectNode json = (ObjectNode) mapper.readTree(evaluated("--importance", "--format", "json"));
 
-    assertThat(json.remove("importance").findValuesAsText("name"))
+    assertThat(json.remove("importance").findValuesAsString("name"))
         .containsExactlyInAnyOrder("height", "colour");
     assertThat(json).isEqualTo(mapper.readTree(evaluated("--format", "json")));
     assertThat(evaluated("--importance")).startsWith(evaluated()).contains("5 repeats on 24 rows");

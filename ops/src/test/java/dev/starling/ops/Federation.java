@@ -2,8 +2,6 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.site.Credentials;
@@ -45,6 +43,8 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Sites in this process, and their submitter. Each site has a generated table in which {@code ill}
@@ -390,8 +390,10 @@ final class Federation implements AutoCloseable {
   List<String> releases(String site, String runId) throws IOException {
     List<String> releases = new ArrayList<>();
     for (JsonNode entry : audit(site)) {
-      if (entry.get("run").asText().equals(runId) && entry.has("what")) {
-        entry.get("to").forEach(to -> releases.add(entry.get("what").asText() + " " + to.asText()));
+      if (entry.get("run").asString().equals(runId) && entry.has("what")) {
+        entry
+            .get("to")
+            .forEach(to -> releases.add(entry.get("what").asString() + " " + to.asString()));
       }
     }
     return releases;
@@ -402,7 +404,7 @@ final class Federation implements AutoCloseable {
     List<JsonNode> audit = audit(site);
     JsonNode last = audit.get(audit.size() - 1);
     return Stream.of("event", "from", "rule")
-        .map(key -> last.path(key).asText())
+        .map(key -> last.path(key).asString())
         .collect(Collectors.joining(" "))
         .strip();
   }

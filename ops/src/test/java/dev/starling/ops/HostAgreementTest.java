@@ -2,8 +2,6 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ExitCode;
@@ -24,6 +22,8 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Trains the same run in the simulator, in one JVM and in three, and compares every key of {@code
@@ -324,13 +324,13 @@ class HostAgreementTest {
   private static void flatten(String key, JsonNode node, Map<String, Object> figures) {
     String prefix = key.isEmpty() ? "" : key + ".";
     if (node.isObject()) {
-      node.fieldNames().forEachRemaining(name -> flatten(prefix + name, node.get(name), figures));
+      node.propertyNames().forEach(name -> flatten(prefix + name, node.get(name), figures));
     } else if (node.isArray()) {
       for (int i = 0; i < node.size(); i++) {
         flatten(prefix + i, node.get(i), figures);
       }
     } else if (!node.isNull()) {
-      figures.put(key, node.isNumber() ? (Object) node.asDouble() : node.asText());
+      figures.put(key, node.isNumber() ? (Object) node.asDouble() : node.asString());
     }
   }
 

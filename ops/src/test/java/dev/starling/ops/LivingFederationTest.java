@@ -2,7 +2,6 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import java.nio.file.Files;
@@ -12,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Sites join, leave and return while a run is in progress. */
 @Tag("system")
@@ -59,19 +59,19 @@ class LivingFederationTest {
               "site a: its table changed", "site b: its table changed", "site d: column 'weight'")
           .doesNotContain("site c: its table", "site d: its table");
       JsonNode table = Federation.json(out.resolve("sites.json"));
-      assertThat(table.get("mixed")).map(JsonNode::asText).containsExactly("a", "b", "c", "d");
+      assertThat(table.get("mixed")).map(JsonNode::asString).containsExactly("a", "b", "c", "d");
       assertThat(table.at("/sites/2/together/accuracy").asDouble()).isGreaterThan(0.7);
       for (String site : List.of("a", "b", "c", "d")) {
         assertThat(
                 sites
                     .of(site)
                     .resolve("runs")
-                    .resolve(table.get("run").asText())
+                    .resolve(table.get("run").asString())
                     .resolve("model.npy"))
             .hasSameBinaryContentAs(out.resolve("model.npy"));
       }
       assertThat(sites.audit("a"))
-          .anyMatch(entry -> entry.get("event").asText().equals("data-changed"));
+          .anyMatch(entry -> entry.get("event").asString().equals("data-changed"));
     }
   }
 }

@@ -2,7 +2,6 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.federation.SitePrivacy;
 import dev.starling.ops.process.ExitCode;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Runs among sites whose policies have a privacy budget. */
 @Tag("system")
@@ -97,7 +97,7 @@ class PrivateSitesTest {
 
   private static void requireOnlyPublicFigures(Federation sites, JsonNode table)
       throws IOException {
-    String id = table.get("run").asText();
+    String id = table.get("run").asString();
     assertThat(table.findValues("alone")).isEmpty();
     assertThat(table.get("sites"))
         .map(site -> site.has("together"))
@@ -120,8 +120,8 @@ class PrivateSitesTest {
           .isEqualTo(60);
     }
     assertThat(sites.audit("a"))
-        .filteredOn(entry -> entry.get("run").asText().equals(id) && entry.has("what"))
-        .map(entry -> entry.get("what").asText())
+        .filteredOn(entry -> entry.get("run").asString().equals(id) && entry.has("what"))
+        .map(entry -> entry.get("what").asString())
         .isSubsetOf("rows", "request", "updates", "site-model", "vote", "mean", "model");
   }
 

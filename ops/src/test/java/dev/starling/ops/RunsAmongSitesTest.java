@@ -85,7 +85,7 @@ class RunsAmongSitesTest {
         .containsPattern(RUN + " .*site north .*75.0")
         .containsPattern("together .*all sites .*80.0");
     assertThat(json(runs("--format", "json")))
-        .map(run -> run.path("begun").asText() + " " + run.at("/amongSites/run").asText())
+        .map(run -> run.path("begun").asString() + " " + run.at("/amongSites/run").asString())
         .containsExactly("2026-11-20T07:15 " + RUN, "2026-11-20T07:15 " + RUN);
   }
 

@@ -2,8 +2,6 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.summary.SummaryJson;
@@ -13,6 +11,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class SingleLearnerResultsTest {
   @TempDir Path folder;

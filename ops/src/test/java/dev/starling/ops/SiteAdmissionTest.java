@@ -2,7 +2,6 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.site.Answer;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tries each certificate on the sites a and b, over real TLS. The policies list the submitter
@@ -96,8 +96,8 @@ class SiteAdmissionTest {
     assertThat(folder.resolve("model.npy")).exists();
     // The first site that is told to stop tells the other, which may end before it is told itself.
     assertThat(Stream.concat(sites.audit("a").stream(), sites.audit("b").stream()))
-        .filteredOn(entry -> entry.get("run").asText().equals(runId))
-        .map(entry -> entry.get("event").asText() + " " + entry.path("from").asText())
+        .filteredOn(entry -> entry.get("run").asString().equals(runId))
+        .map(entry -> entry.get("event").asString() + " " + entry.path("from").asString())
         .containsSubsequence("surveyed alice", "proposed alice", "stopped alice");
     assertThat(refusal("bob", "a", results)).contains("rule submitters");
     assertThat(sites.runAs("alice", "stop").out()).contains("no run is in progress");
@@ -120,8 +120,8 @@ class SiteAdmissionTest {
         .contains(runId + ": 2 learners", "updates by the slowest", "pushes/s per learner")
         .doesNotContain("NaN", "accuracy", "loss", "staleness", "required");
     JsonNode json = Federation.json(sites.runAs("bob", "status", "--format", "json"));
-    assertThat(json.findValuesAsText("name")).containsExactly("a", "b");
-    assertThat(json.at("/run/id").asText()).isEqualTo(runId);
+    assertThat(json.findValuesAsString("name")).containsExactly("a", "b");
+    assertThat(json.at("/run/id").asString()).isEqualTo(runId);
     assertThat(json.at("/nodes/0/updates").asLong()).isGreaterThanOrEqualTo(50);
     assertThat(json.toString()).doesNotContain("NaN", "accuracy", "loss");
   }

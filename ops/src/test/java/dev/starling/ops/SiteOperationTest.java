@@ -2,8 +2,6 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.tls.TlsSettings;
@@ -35,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The events in the life of a site that its owner causes or sees. */
 @Tag("system")
@@ -64,7 +64,7 @@ class SiteOperationTest {
   @Test
   void shouldFetchTheModelFromTheOnlySiteThatIsLeftAlsoAfterItsRestart() throws IOException {
     Capture run = sites.train(out, "--target", "ill", "--updates", "50", "--format", "json");
-    String id = Federation.json(run).get("run").asText();
+    String id = Federation.json(run).get("run").asString();
     sites.leave("a");
     sites.leave("b");
     sites.start("b");
@@ -75,7 +75,7 @@ class SiteOperationTest {
             sites.runAs("alice", "fetch", id, "--out", later.toString(), "--format", "json"));
 
     assertThat(later.resolve("model.npy")).hasSameBinaryContentAs(out.resolve("model.npy"));
-    assertThat(fetched.at("/sites/0/fault/kind").asText()).isEqualTo("unreachable");
+    assertThat(fetched.at("/sites/0/fault/kind").asString()).isEqualTo("unreachable");
     assertThat(fetched.get("warnings").toString()).contains("unconfirmed: only site b");
     assertThat(fetched.get("unverified").toString())
         .contains("with two sites")
@@ -92,9 +92,9 @@ class SiteOperationTest {
     sites.awaitSites();
     JsonNode trained =
         Federation.json(sites.train(out, "--target", "ill", "--updates", "50", "--format", "json"));
-    String id = trained.get("run").asText();
+    String id = trained.get("run").asString();
     float[] theta = NpyFile.read(out.resolve("model.npy"));
-    assertThat(trained.findValuesAsText("modelSha256"))
+    assertThat(trained.findValuesAsString("modelSha256"))
         .hasSize(4)
         .containsOnly(SiteRequest.digest(theta));
     Path run = sites.of("a").resolve("runs").resolve(id);
@@ -125,7 +125,7 @@ class SiteOperationTest {
       assertThat(folder.resolve(name).resolve("model.npy"))
           .hasSameBinaryContentAs(out.resolve("model.npy"));
       JsonNode table = Federation.json(folder.resolve(name).resolve("sites.json"));
-      assertThat(table.get("heldBy")).map(JsonNode::asText).containsExactly("b", "c");
+      assertThat(table.get("heldBy")).map(JsonNode::asString).containsExactly("b", "c");
       assertThat(table.at("/all/together/rows").asInt()).isEqualTo(2 * Federation.TEST_ROWS);
     }
 
@@ -186,9 +186,9 @@ class SiteOperationTest {
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     assertThat(run.err()).contains("site c sent no results (disk)", "audit log");
     JsonNode table = Federation.json(out.resolve("sites.json"));
-    assertThat(table.get("mixed")).map(JsonNode::asText).containsExactly("a", "b");
+    assertThat(table.get("mixed")).map(JsonNode::asString).containsExactly("a", "b");
     assertThat(table.at("/all/together/rows").asInt()).isEqualTo(2 * Federation.TEST_ROWS);
-    assertThat(table.at("/sites/2/fault/kind").asText()).isEqualTo("disk");
+    assertThat(table.at("/sites/2/fault/kind").asString()).isEqualTo("disk");
     assertThat(out.resolve("model.npy")).exists();
   }
 
@@ -209,7 +209,7 @@ class SiteOperationTest {
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     assertThat(run.out()).contains("3 sites (a, b, c)");
     assertThat(sites.audit("c"))
-        .map(entry -> entry.get("event").asText())
+        .map(entry -> entry.get("event").asString())
         .startsWith("approved", "surveyed");
     assertThat(Capture.of("approve", directory, id).exit()).isEqualTo(ExitCode.USAGE);
     Map<String, String[]> commands =

@@ -3,7 +3,6 @@ package dev.starling.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.ops.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** {@code evaluate --sites} and {@code schema --sites}, at sites with one policy each. */
 class SiteQueriesTest {
@@ -72,11 +72,11 @@ class SiteQueriesTest {
       assertThat(scores.at(part + "/together/rows").asInt()).isPositive();
       assertThat(scores.at(part + "/together")).isEqualTo(ofRun.at(part + "/together"));
     }
-    String id = scores.get("run").asText();
+    String id = scores.get("run").asString();
     assertThat(sites.releases("b", id)).containsExactly("scores alice");
     assertThat(sites.audit("b"))
-        .filteredOn(entry -> entry.get("run").asText().equals(id))
-        .map(entry -> entry.get("event").asText())
+        .filteredOn(entry -> entry.get("run").asString().equals(id))
+        .map(entry -> entry.get("event").asString())
         .containsExactly("evaluated", "released");
     assertThat(evaluate("--only-sites a,b,c").out()).contains("AUC").containsPattern("all +120 ");
   }
@@ -99,15 +99,15 @@ class SiteQueriesTest {
     JsonNode scores = Federation.json(run);
     assertThat(scores.get("sites"))
         .filteredOn(site -> site.has("together"))
-        .map(site -> site.get("site").asText())
+        .map(site -> site.get("site").asString())
         .containsExactly("a", "b", "c", "declared");
     assertThat(scores.findValues("fault"))
-        .map(fault -> fault.get("kind").asText())
+        .map(fault -> fault.get("kind").asString())
         .containsExactly("refused", "refused");
     assertThat(scores.findValues("trainRows")).isEmpty();
     assertThat(run.err())
         .contains("site default does not take part", "site budget does not take part");
-    assertThat(sites.releases("few", scores.get("run").asText())).doesNotContain("scores alice");
+    assertThat(sites.releases("few", scores.get("run").asString())).doesNotContain("scores alice");
   }
 
   @Test
@@ -124,15 +124,15 @@ class SiteQueriesTest {
 
     JsonNode columns = Federation.json(schema("--only-sites a,b,c --format json")).get("columns");
 
-    assertThat(columns.findValuesAsText("name")).containsExactly("age", "weight", "pain", "ill");
-    assertThat(columns.findValuesAsText("count")).containsOnly("180");
+    assertThat(columns.findValuesAsString("name")).containsExactly("age", "weight", "pain", "ill");
+    assertThat(columns.findValuesAsString("count")).containsOnly("180");
     assertThat(columns.at("/0/mean").asDouble()).isCloseTo(mean, within(1e-6));
     assertThat(columns.at("/0/deviation").asDouble()).isCloseTo(Math.sqrt(variance), within(1e-6));
     assertThat(columns.at("/2/categories/dull").asInt()).isEqualTo(60);
     assertThat(columns.at("/3/categories/yes").asLong())
         .isEqualTo(rows.stream().filter(row -> row[3].equals("yes")).count());
     List<JsonNode> audit = sites.audit("b");
-    assertThat(sites.releases("b", audit.get(audit.size() - 1).get("run").asText()))
+    assertThat(sites.releases("b", audit.get(audit.size() - 1).get("run").asString()))
         .containsExactly("rows alice", "statistics alice");
   }
 
@@ -176,7 +176,7 @@ class SiteQueriesTest {
 
   @Test
   void shouldFetchTheSameResultsLaterForTheSubmitterOnly() throws IOException {
-    String id = Federation.json(model.resolve("sites.json")).get("run").asText();
+    String id = Federation.json(model.resolve("sites.json")).get("run").asString();
     Path later = folder.resolve("later");
     Path none = folder.resolve("none");
     sites.certify("bob", "submitter");
@@ -190,7 +190,7 @@ class SiteQueriesTest {
     assertThat(later.resolve("model.npy")).hasSameBinaryContentAs(model.resolve("model.npy"));
     assertThat(fetched.get("all"))
         .isEqualTo(Federation.json(model.resolve("sites.json")).get("all"));
-    assertThat(fetched.get("sites")).map(site -> site.get("site").asText()).isEqualTo(OPEN);
+    assertThat(fetched.get("sites")).map(site -> site.get("site").asString()).isEqualTo(OPEN);
     assertThat(ofBob.exit()).isEqualTo(ExitCode.FAILED);
     assertThat(ofBob.err()).contains("only the run's submitter gets its results");
     assertThat(unknown.exit()).isEqualTo(ExitCode.FAILED);

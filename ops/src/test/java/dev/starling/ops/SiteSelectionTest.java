@@ -2,7 +2,6 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.ops.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * {@code --only-sites} and {@code --min-sites}, among sites without certificates that state
@@ -55,10 +55,10 @@ class SiteSelectionTest {
   private String requireSites(Capture run, String... names) throws IOException {
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     JsonNode table = Federation.json(folder.resolve("out/sites.json"));
-    assertThat(table.get("mixed")).map(JsonNode::asText).containsExactly(names);
-    assertThat(table.get("sites")).map(site -> site.get("site").asText()).containsExactly(names);
+    assertThat(table.get("mixed")).map(JsonNode::asString).containsExactly(names);
+    assertThat(table.get("sites")).map(site -> site.get("site").asString()).containsExactly(names);
     assertThat(run.out()).contains("unverified  without certificates");
-    return table.get("run").asText();
+    return table.get("run").asString();
   }
 
   @Test
@@ -95,8 +95,8 @@ class SiteSelectionTest {
     String id = requireSites(run, "a", "b", left.equals("c") ? "e" : "c");
     for (String other : List.of("d", left)) {
       assertThat(sites.audit(other))
-          .filteredOn(entry -> entry.get("run").asText().equals(id))
-          .map(entry -> entry.get("event").asText())
+          .filteredOn(entry -> entry.get("run").asString().equals(id))
+          .map(entry -> entry.get("event").asString())
           .doesNotContain("proposed", "accepted");
       assertThat(sites.of(other).resolve("runs").resolve(id)).doesNotExist();
       assertThat(sites.releases("a", id)).noneMatch(release -> release.endsWith(" " + other));

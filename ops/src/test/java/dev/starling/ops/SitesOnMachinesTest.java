@@ -2,8 +2,6 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +11,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Types the tutorial's commands for sites into a shell, with a network namespace per machine. */
 @Tag("system")
@@ -55,7 +55,7 @@ class SitesOnMachinesTest {
         JsonNode report = new JsonMapper().readTree(run.resolve("report.json").toFile());
         assertThat(page.spans())
             .as("seed %d", SEED)
-            .contains(report.at("/verdict/outcome").asText());
+            .contains(report.at("/verdict/outcome").asString());
         assertThat(run.resolve("personal/model.onnx")).isNotEmptyFile();
       }
     }

@@ -2,8 +2,6 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Types the commands of docs/tutorial-sites.md and the VPN recipe of docs/sites.md into a shell.
@@ -87,14 +87,15 @@ class SitesTutorialTest {
   /** Checks that all sites and the submitter have one good model, and returns sites.json. */
   private JsonNode requireOneModel(String out, String submitter) throws IOException {
     JsonNode results = read(folder.resolve(out).resolve("sites.json"));
-    assertThat(results.path("mixed")).map(JsonNode::asText).isEqualTo(SITES);
+    assertThat(results.path("mixed")).map(JsonNode::asString).isEqualTo(SITES);
     assertThat(results.path("sites")).hasSameSizeAs(SITES);
     assertThat(results.at("/all/together/rocAuc").asDouble()).isGreaterThan(0.85);
     for (String site : SITES) {
-      Path run = folder.resolve(site).resolve("runs").resolve(results.path("run").asText());
+      Path run = folder.resolve(site).resolve("runs").resolve(results.path("run").asString());
       assertThat(run.resolve("model.npy"))
           .hasSameBinaryContentAs(folder.resolve(out).resolve("model.npy"));
-      assertThat(read(run.resolve("report.json")).path("submitter").asText()).isEqualTo(submitter);
+      assertThat(read(run.resolve("report.json")).path("submitter").asString())
+          .isEqualTo(submitter);
     }
     return results;
   }

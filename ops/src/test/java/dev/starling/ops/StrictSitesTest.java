@@ -2,7 +2,6 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.cluster.site.Credentials;
 import dev.starling.cluster.tls.Token;
 import dev.starling.data.schema.SchemaJson;
@@ -36,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs among three sites with certificates. Site {@code a} has the default policy, {@code b} allows
@@ -106,7 +106,7 @@ class StrictSitesTest {
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     assertThat(run.out()).contains("3 sites (a, b, c) train logistic", "c: scores withheld");
     JsonNode table = Federation.json(out.resolve("sites.json"));
-    String id = table.get("run").asText();
+    String id = table.get("run").asString();
     assertThat(table.at("/all/together/rows").asInt()).isEqualTo(2 * Federation.TEST_ROWS);
     assertThat(Federation.meanAuc(table)).isGreaterThan(0.85);
     assertThat(table.at("/sites/2").has("together")).isFalse();

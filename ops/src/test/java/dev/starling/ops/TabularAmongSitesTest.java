@@ -3,7 +3,6 @@ package dev.starling.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The commands around a run of {@code tabular} among real sites. */
 class TabularAmongSitesTest {
@@ -66,7 +66,7 @@ class TabularAmongSitesTest {
     Path fetched = folder.resolve("fetched");
 
     Capture fetch =
-        sites.runAs("alice", "fetch", results.get("run").asText(), "--out", fetched.toString());
+        sites.runAs("alice", "fetch", results.get("run").asString(), "--out", fetched.toString());
 
     assertThat(fetch.exit()).as(fetch.err()).isEqualTo(ExitCode.OK);
     for (String file : List.of("model.npy", "model.json")) {
@@ -96,7 +96,7 @@ class TabularAmongSitesTest {
     assertThat(warmStart.err()).contains("the schema is that of the start model");
     assertThat(continued.at("/sites/0/start")).isEqualTo(results.at("/sites/0/together"));
     assertThat(further.resolve("model.json")).hasSameBinaryContentAs(model.resolve("model.json"));
-    assertThat(sites.releases("a", continued.get("run").asText()))
+    assertThat(sites.releases("a", continued.get("run").asString()))
         .doesNotContain("histograms alice");
   }
 
@@ -110,7 +110,7 @@ class TabularAmongSitesTest {
 
   @Test
   void shouldLeaveEachSiteAPersonalModelThatScoresAsItsReportSays() throws IOException {
-    Path own = sites.of("a").resolve("runs").resolve(results.get("run").asText());
+    Path own = sites.of("a").resolve("runs").resolve(results.get("run").asString());
     Federation.await("the personal model", () -> Files.exists(own.resolve("personal")));
 
     JsonNode scores =

@@ -3,8 +3,6 @@ package dev.starling.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.random.RandomStream;
 import dev.starling.rundir.RunDirectory;
@@ -18,6 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The target is a + b, with noise. */
 class TrustedScoresTest {
@@ -175,7 +175,7 @@ class TrustedScoresTest {
                         "json")
                     .out());
     assertThat(summary.at("/metrics/rocAuc").asDouble()).isEqualTo(0.5);
-    assertThat(summary.at("/weightedMetrics/set").asText()).isEqualTo("test");
+    assertThat(summary.at("/weightedMetrics/set").asString()).isEqualTo("test");
     for (String key :
         List.of("/accuracy", "/metrics/rocAuc", "/metrics/prAuc", "/metrics/logLoss")) {
       assertThat(summary.at("/weightedMetrics" + key.replace("/metrics", "")).asDouble())
@@ -198,7 +198,7 @@ class TrustedScoresTest {
             "w",
             "--updates",
             "20");
-    assertThat(summary.at("/weightedMetrics/set").asText()).isEqualTo("validation");
+    assertThat(summary.at("/weightedMetrics/set").asString()).isEqualTo("validation");
     JsonNode evaluated =
         new ObjectMapper()
             .readTree(

@@ -2,8 +2,6 @@ package dev.starling.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.run.RunAssembly;
 import dev.starling.timeline.TraceFile;
 import java.io.IOException;
@@ -12,6 +10,8 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class LearnerTimelineTest {
   private static final double MICROS = 1e6;
@@ -49,7 +49,7 @@ class LearnerTimelineTest {
   private static List<JsonNode> spans(Path path, String name) throws IOException {
     JsonNode trace = new ObjectMapper().readTree(path.toFile());
     return StreamSupport.stream(trace.get("traceEvents").spliterator(), false)
-        .filter(event -> event.get("name").asText().equals(name))
+        .filter(event -> event.get("name").asString().equals(name))
         .toList();
   }
 }

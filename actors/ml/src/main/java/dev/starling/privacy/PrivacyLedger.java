@@ -1,8 +1,6 @@
 package dev.starling.privacy;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,6 +10,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.agrona.concurrent.EpochClock;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A write-ahead log of the privacy loss of one table, over all runs: a file with one JSON object
@@ -24,7 +24,7 @@ public final class PrivacyLedger {
   /** The steps of a run are charged in about this many blocks; a crash wastes at most one. */
   private static final int BLOCKS = 20;
 
-  private static final JsonMapper JSON = new JsonMapper();
+  private static final JsonMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   private final LedgerStore store;
   private final EpochClock clock;
@@ -191,7 +191,7 @@ public final class PrivacyLedger {
           throw new IllegalArgumentException("no run or no steps");
         }
         entries.add(entry);
-      } catch (JsonProcessingException | IllegalArgumentException e) {
+      } catch (JacksonException | IllegalArgumentException e) {
         throw new IllegalStateException(
             "%s:%d: the privacy ledger is damaged, so the spent budget is unknown; restore the file from a backup"
                 .formatted(store, i + 1),

@@ -1,24 +1,22 @@
 package dev.starling.saved;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.starling.check.Check;
 import dev.starling.data.DataSchema;
 import dev.starling.data.Scale;
 import dev.starling.model.ColumnEmbedding;
 import dev.starling.model.EmbeddingFit;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.commons.io.function.Uncheck;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Serializes a {@link ModelDescription} to and from {@code model.json}. Stateless. */
 public final class ModelJson {
@@ -37,6 +35,7 @@ public final class ModelJson {
                   .streamReadConstraints(
                       StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
                   .build())
+          .configureForJackson2()
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -44,14 +43,16 @@ public final class ModelJson {
 
   private static final LinePerEntry LINES = new LinePerEntry();
   private static final ObjectWriter WRITER =
-      MAPPER.writer(new DefaultPrettyPrinter().withObjectIndenter(LINES).withArrayIndenter(LINES));
+      MAPPER
+          .writer()
+          .with(new DefaultPrettyPrinter().withObjectIndenter(LINES).withArrayIndenter(LINES));
 
   private ModelJson() {}
 
   /** Returns JSON with one line per layer and column, and a trailing newline. */
   public static String write(ModelDescription model) {
     ModelDocument document = ModelDocument.of(formatOf(model), model);
-    return Uncheck.get(() -> WRITER.writeValueAsString(document)) + "\n";
+    return WRITER.writeValueAsString(document) + "\n";
   }
 
   /** Returns the description of a model that has a schema, and no name or layers. */
@@ -83,9 +84,9 @@ public final class ModelJson {
   public static ModelDescription read(String json) {
     try {
       JsonNode tree = MAPPER.readTree(json);
-      requireKnown(tree.path("format"), tree.path("starling").asText("another version"));
+      requireKnown(tree.path("format"), tree.path("starling").asString("another version"));
       return MAPPER.treeToValue(tree, ModelDocument.class).description();
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException(
           "damaged, or not a model description: " + e.getOriginalMessage() + where(e), e);
     }
@@ -120,7 +121,7 @@ public final class ModelJson {
         }
       }
       throw new IllegalArgumentException("the embeddings do not match the schema");
-    } catch (JsonProcessingException malformed) {
+    } catch (JacksonException malformed) {
       throw new IllegalArgumentException("the embeddings are malformed", malformed);
     }
   }
@@ -134,7 +135,7 @@ public final class ModelJson {
     }
   }
 
-  private static String where(JsonProcessingException e) {
+  private static String where(JacksonException e) {
     return e.getLocation() == null || e.getLocation().getLineNr() < 1
         ? ""
         : " at line " + e.getLocation().getLineNr();
@@ -148,10 +149,10 @@ public final class ModelJson {
     private static final int ENTRIES = 2;
 
     @Override
-    public void writeIndentation(JsonGenerator json, int level) throws IOException {
+    public void writeIndentation(JsonGenerator json, int level) {
       // Use the nesting depth: level is one lower before a closing bracket, to align it with the
       // opening one.
-      boolean withinEntry = json.getOutputContext().getNestingDepth() > ENTRIES;
+      boolean withinEntry = json.streamWriteContext().getNestingDepth() > ENTRIES;
       json.writeRaw(withinEntry ? " " : "\n" + "  ".repeat(level));
     }
 

@@ -1,10 +1,5 @@
 package dev.starling.baseline;
 
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.starling.platform.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +9,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * On-disk cache of baselines, one small JSON file per key, so that a repeated run need not
@@ -27,13 +29,14 @@ public final class BaselineCache {
   private static final String SUFFIX = ".bounds.json";
 
   private static final ObjectMapper JSON =
-      new ObjectMapper()
+      JsonMapper.builderWithJackson2Defaults()
           .enable(SerializationFeature.INDENT_OUTPUT)
-          .setDefaultPrettyPrinter(
+          .defaultPrettyPrinter(
               new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n")))
           .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .build();
 
   private final Path directory;
 
@@ -56,7 +59,7 @@ public final class BaselineCache {
       return Optional.ofNullable(entry)
           .filter(found -> found.key().equals(key.hex()))
           .map(Entry::bounds);
-    } catch (IOException unreadable) {
+    } catch (JacksonException unreadable) {
       return Optional.empty();
     }
   }
@@ -70,7 +73,7 @@ public final class BaselineCache {
     Files.createDirectories(directory);
     Path fresh = Files.createTempFile(directory, key.hex(), ".tmp");
     try {
-      JSON.writeValue(fresh.toFile(), new Entry(key.hex(), bounds));
+      Files.write(fresh, JSON.writeValueAsBytes(new Entry(key.hex(), bounds)));
       Platform.current().replace(fresh, fileOf(key));
     } finally {
       Files.deleteIfExists(fresh);

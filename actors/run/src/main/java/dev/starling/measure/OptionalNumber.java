@@ -2,13 +2,12 @@ package dev.starling.measure;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
 
 /**
  * Marks a {@code double} that is NaN in Java exactly when its key is absent from the JSON. Records
@@ -34,10 +33,9 @@ public @interface OptionalNumber {
   }
 
   /** Reads a missing key or a JSON null as NaN. */
-  final class NanIfAbsent extends JsonDeserializer<Double> {
+  final class NanIfAbsent extends ValueDeserializer<Double> {
     @Override
-    public Double deserialize(JsonParser parser, DeserializationContext context)
-        throws IOException {
+    public Double deserialize(JsonParser parser, DeserializationContext context) {
       return context.readValue(parser, double.class);
     }
 

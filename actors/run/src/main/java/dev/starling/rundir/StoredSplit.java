@@ -1,11 +1,6 @@
 package dev.starling.rundir;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.starling.data.Deflated;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.frozen.ReadingRule;
@@ -31,7 +26,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IOFunction;
-import org.apache.commons.io.function.Uncheck;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The split that a run has stored before its first step, in {@code split.json} and {@code
@@ -45,7 +45,7 @@ public final class StoredSplit {
   private static final Set<String> OPTIONS = Set.of("by", "holdout-by", "validation", "test");
 
   private static final JsonMapper MAPPER =
-      JsonMapper.builder()
+      JsonMapper.builderWithJackson2Defaults()
           .enable(SerializationFeature.INDENT_OUTPUT)
           .defaultPrettyPrinter(
               new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n")))
@@ -90,7 +90,7 @@ public final class StoredSplit {
             Draw.of(run),
             run.data().isSharded() ? run.data().plan().counts() : null,
             assembly.data().notes());
-    String json = Uncheck.get(() -> MAPPER.writeValueAsString(document));
+    String json = MAPPER.writeValueAsString(document);
     // This file comes last, because readers take it to mean that the others exist.
     directory.write(directory.splitDescription(), json + "\n");
   }
@@ -209,7 +209,10 @@ public final class StoredSplit {
   private static <T> T parse(Path file, String purpose, IOFunction<Path, T> parser) {
     try {
       return parser.apply(file);
-    } catch (IOException | UncheckedIOException | IllegalArgumentException fault) {
+    } catch (IOException
+        | UncheckedIOException
+        | JacksonException
+        | IllegalArgumentException fault) {
       String reason = fault instanceof IOException io ? IoErrors.reason(io) : fault.getMessage();
       throw new IllegalArgumentException(
           "%s, which %s of the run's data, cannot be read: %s"

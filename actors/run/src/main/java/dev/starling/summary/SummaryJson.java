@@ -1,16 +1,15 @@
 package dev.starling.summary;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
-import org.apache.commons.io.function.Uncheck;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts a {@link RunSummary} to and from the text of {@code summary.json}, and a {@link
@@ -18,8 +17,8 @@ import org.apache.commons.io.function.Uncheck;
  */
 public final class SummaryJson {
   private static final JsonMapper MAPPER =
-      JsonMapper.builder()
-          .defaultPropertyInclusion(
+      JsonMapper.builderWithJackson2Defaults()
+          .changeDefaultPropertyInclusion(_ ->
               JsonInclude.Value.construct(
                   JsonInclude.Include.NON_NULL, JsonInclude.Include.NON_NULL))
           // A summary written by a later version has keys that this one does not know.
@@ -27,13 +26,15 @@ public final class SummaryJson {
           .build();
 
   private static final ObjectWriter WRITER =
-      MAPPER.writer(new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n")));
+      MAPPER
+          .writer()
+          .with(new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n")));
 
   private SummaryJson() {}
 
   /** Returns indented JSON in the documented key order, with a final newline. */
   public static String write(RunSummary summary) {
-    return Uncheck.get(() -> WRITER.writeValueAsString(tree(summary))) + "\n";
+    return WRITER.writeValueAsString(tree(summary)) + "\n";
   }
 
   public static JsonNode tree(RunSummary summary) {
@@ -55,7 +56,7 @@ public final class SummaryJson {
   public static String write(ModelScore score, Map<String, Record> sections) {
     ObjectNode tree = MAPPER.valueToTree(score);
     sections.forEach((key, section) -> tree.set(key, MAPPER.valueToTree(section)));
-    return Uncheck.get(() -> MAPPER.writeValueAsString(tree));
+    return MAPPER.writeValueAsString(tree);
   }
 
   /**
@@ -73,13 +74,13 @@ public final class SummaryJson {
       PlaceholderKeys.removeUnmeasured(tree);
       RunSummary summary = MAPPER.treeToValue(tree, RunSummary.class);
       return summary.run().learners() == 1 ? PlaceholderKeys.removeGossip(summary) : summary;
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException(
           "not a run summary: " + e.getOriginalMessage() + where(e), e);
     }
   }
 
-  private static String where(JsonProcessingException e) {
+  private static String where(JacksonException e) {
     return e.getLocation() == null ? "" : " at line " + e.getLocation().getLineNr();
   }
 }

@@ -1,6 +1,6 @@
 package dev.starling.timeline;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Formats a trace in Chrome's trace event format, which Perfetto opens: a header, one event per

@@ -2,9 +2,9 @@ package dev.starling.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class NodeDepartureJsonTest {
   @Test
@@ -16,8 +16,7 @@ class NodeDepartureJsonTest {
     JsonNode written = SummaryJson.tree(summary).get("departures").get(0);
     NodeDeparture read = SummaryJson.read(SummaryJson.write(summary)).departures().get(0);
 
-    assertThat(written.fieldNames())
-        .toIterable()
+    assertThat(written.propertyNames())
         .containsExactly("node", "cause", "atSeconds", "learners", "fromCheckpoint", "fromPush");
     assertThat(read.atSeconds()).isEqualTo(9);
     assertThat(read.recoverySeconds()).isNaN();

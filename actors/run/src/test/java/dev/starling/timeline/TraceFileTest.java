@@ -2,14 +2,14 @@ package dev.starling.timeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class TraceFileTest {
   private static final int STRETCH = 200;
@@ -25,8 +25,10 @@ class TraceFileTest {
       file.add(0, STEP, 1_234_567, 1_300_000);
     }
 
-    assertThat(events("M")).extracting(event -> event.at("/args/name").asText()).contains(name);
-    assertThat(events("M")).extracting(event -> event.at("/args/name").asText()).contains(name + 0);
+    assertThat(events("M")).extracting(event -> event.at("/args/name").asString()).contains(name);
+    assertThat(events("M"))
+        .extracting(event -> event.at("/args/name").asString())
+        .contains(name + 0);
   }
 
   @Test
@@ -36,7 +38,7 @@ class TraceFileTest {
     }
 
     JsonNode mix = events("X").get(0);
-    assertThat(mix.get("name").asText()).isEqualTo("mix 12 from 5");
+    assertThat(mix.get("name").asString()).isEqualTo("mix 12 from 5");
     assertThat(mix.get("ts").asDouble()).isEqualTo(1_234.567);
     assertThat(mix.get("dur").asDouble()).isEqualTo(65.44);
   }
@@ -71,7 +73,7 @@ class TraceFileTest {
     assertThat(file.spans()).isEqualTo(5 * perSecond + 9 * STRETCH);
     assertThat(file.leftOut()).isEqualTo(all - file.spans());
     List<JsonNode> gaps =
-        events("X").stream().filter(e -> e.get("name").asText().equals("left out")).toList();
+        events("X").stream().filter(e -> e.get("name").asString().equals("left out")).toList();
     assertThat(gaps).hasSize(9);
     assertThat(gaps.get(0).at("/args/spans").asInt()).isEqualTo(5 * perSecond / 4 - STRETCH);
   }
@@ -89,7 +91,7 @@ class TraceFileTest {
     }
 
     assertThat(events("X"))
-        .extracting(event -> event.get("name").asText())
+        .extracting(event -> event.get("name").asString())
         .containsExactly("step 12", "mix 12 from 5");
   }
 
@@ -105,7 +107,7 @@ class TraceFileTest {
 
     assertThat(events("X")).hasSize(2);
     assertThat(events("M"))
-        .extracting(event -> event.at("/args/name").asText())
+        .extracting(event -> event.at("/args/name").asString())
         .contains("node a", "node b");
     assertThat(folder).isDirectoryNotContaining(file -> !file.equals(path()));
   }
@@ -117,7 +119,7 @@ class TraceFileTest {
   private List<JsonNode> events(String phase) throws IOException {
     JsonNode trace = new ObjectMapper().readTree(path().toFile());
     return StreamSupport.stream(trace.get("traceEvents").spliterator(), false)
-        .filter(event -> event.get("ph").asText().equals(phase))
+        .filter(event -> event.get("ph").asString().equals(phase))
         .toList();
   }
 }

@@ -1,9 +1,5 @@
 package dev.starling.policy;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.platform.Platform;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -24,6 +20,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.agrona.concurrent.EpochClock;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A site's {@code audit.jsonl}: one JSON object per line, with {@code time}, {@code event}, {@code
@@ -37,7 +37,7 @@ import org.agrona.concurrent.EpochClock;
 public final class AuditLog {
   public static final String FILE = "audit.jsonl";
 
-  private static final JsonMapper JSON = new JsonMapper();
+  private static final JsonMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
   private static final String EVENT = "event";
   private static final String RUN = "run";
   private static final String TIME = "time";
@@ -86,17 +86,17 @@ public final class AuditLog {
   private static JsonNode parse(String line) {
     try {
       return JSON.readTree(line);
-    } catch (JsonProcessingException cutShort) {
+    } catch (JacksonException cutShort) {
       return JSON.missingNode();
     }
   }
 
   private void remember(JsonNode entry) {
-    if (entry.path(EVENT).asText().equals(ENDED)) {
-      endedRuns.add(entry.path(RUN).asText());
-      acceptedTimes.remove(entry.path(RUN).asText());
-    } else if (entry.path(EVENT).asText().equals(ACCEPTED)) {
-      acceptedTimes.put(entry.path(RUN).asText(), entry.path(TIME).asText());
+    if (entry.path(EVENT).asString("").equals(ENDED)) {
+      endedRuns.add(entry.path(RUN).asString(""));
+      acceptedTimes.remove(entry.path(RUN).asString(""));
+    } else if (entry.path(EVENT).asString("").equals(ACCEPTED)) {
+      acceptedTimes.put(entry.path(RUN).asString(""), entry.path(TIME).asString(""));
     }
   }
 

@@ -1,23 +1,11 @@
 package dev.starling.site;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.starling.data.ShareableText;
 import dev.starling.federation.AddedKey;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +14,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 /**
  * Encodes the messages and the stored state of sites. A message is its record's simple name, a
@@ -47,13 +46,13 @@ public final class SiteCodec {
           .distinct()
           .collect(Collectors.toUnmodifiableMap(Class::getSimpleName, type -> type));
   private static final JsonMapper JSON =
-      JsonMapper.builder()
-          .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+      JsonMapper.builderWithJackson2Defaults()
+          .changeDefaultVisibility(visible -> visible.withIsGetterVisibility(Visibility.NONE))
           .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           // Also rejects an absent key.
-          .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
+          .changeDefaultNullHandling(_ -> JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
           .addModule(
               new SimpleModule()
                   .addSerializer(float[].class, new FloatsWriter())
@@ -120,12 +119,7 @@ public final class SiteCodec {
 
   /** Returns a record as one line of JSON. */
   public static byte[] write(Object value) {
-    try {
-      return JSON.writeValueAsBytes(value);
-    } catch (JsonProcessingException unwritable) {
-      throw new IllegalStateException(
-          "cannot write a " + value.getClass() + " as JSON", unwritable);
-    }
+    return JSON.writeValueAsBytes(value);
   }
 
   /**
@@ -138,24 +132,23 @@ public final class SiteCodec {
     try {
       return Optional.ofNullable(JSON.readValue(json, type))
           .orElseThrow(() -> new IllegalArgumentException(problem));
-    } catch (IOException malformed) {
+    } catch (JacksonException malformed) {
       throw new IllegalArgumentException(problem, malformed);
     }
   }
 
-  private static final class FloatsWriter extends JsonSerializer<float[]> {
+  private static final class FloatsWriter extends ValueSerializer<float[]> {
     @Override
-    public void serialize(float[] values, JsonGenerator json, SerializerProvider unused)
-        throws IOException {
+    public void serialize(float[] values, JsonGenerator json, SerializationContext unused) {
       ByteBuffer bytes = ByteBuffer.allocate(values.length * Float.BYTES);
       bytes.asFloatBuffer().put(values);
       json.writeBinary(bytes.array());
     }
   }
 
-  private static final class FloatsReader extends JsonDeserializer<float[]> {
+  private static final class FloatsReader extends ValueDeserializer<float[]> {
     @Override
-    public float[] deserialize(JsonParser json, DeserializationContext unused) throws IOException {
+    public float[] deserialize(JsonParser json, DeserializationContext unused) {
       FloatBuffer floats = ByteBuffer.wrap(json.getBinaryValue()).asFloatBuffer();
       float[] values = new float[floats.remaining()];
       floats.get(values);

@@ -1,8 +1,5 @@
 package dev.starling.site;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SiteMapping;
@@ -27,6 +24,9 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.EpochClock;
 import org.apache.commons.math3.distribution.NormalDistribution;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A site's disk in memory. It outlives the site's process, and can be full. */
 final class MemoryDisk implements SiteDisk {
@@ -114,7 +114,7 @@ final class MemoryDisk implements SiteDisk {
   static JsonNode parse(String json) {
     try {
       return JSON.readTree(json);
-    } catch (JsonProcessingException malformed) {
+    } catch (JacksonException malformed) {
       throw new AssertionError(json, malformed);
     }
   }
@@ -133,7 +133,7 @@ final class MemoryDisk implements SiteDisk {
 
   /** Returns the audit entries in which a key has that value. */
   List<JsonNode> audited(String key, String value) {
-    return auditEntries.stream().filter(entry -> entry.path(key).asText().equals(value)).toList();
+    return auditEntries.stream().filter(entry -> entry.path(key).asString().equals(value)).toList();
   }
 
   private void requireSpace() {

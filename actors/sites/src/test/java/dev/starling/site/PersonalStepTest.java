@@ -2,7 +2,6 @@ package dev.starling.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.federation.Benefit;
 import dev.starling.federation.SiteReport;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A site's verdict and its personal model, in virtual time. */
 class PersonalStepTest {
@@ -66,7 +66,7 @@ class PersonalStepTest {
         run(federation);
         federation
             .sites()
-            .forEach(site -> outcomes.add(site.report().at("/verdict/outcome").asText()));
+            .forEach(site -> outcomes.add(site.report().at("/verdict/outcome").asString()));
       }
     }
 
@@ -82,8 +82,8 @@ class PersonalStepTest {
       run(federation);
 
       JsonNode report = federation.site("d").report();
-      assertThat(report.at("/verdict/outcome").asText()).isEqualTo("harmed");
-      assertThat(report.at("/personal/model").asText()).isEqualTo("local-only");
+      assertThat(report.at("/verdict/outcome").asString()).isEqualTo("harmed");
+      assertThat(report.at("/personal/model").asString()).isEqualTo("local-only");
       assertThat(report.at("/personal/scores/loss")).isEqualTo(report.at("/alone/loss"));
       assertThat(federation.trace())
           .contains("d: run run: harmed: the shared model has a higher loss");
@@ -97,7 +97,7 @@ class PersonalStepTest {
       run(federation);
 
       assertThat(federation.site("d").report().has("verdict")).isFalse();
-      assertThat(federation.site("d").report().at("/personal/model").asText())
+      assertThat(federation.site("d").report().at("/personal/model").asString())
           .isEqualTo("local-only");
     }
   }
@@ -123,8 +123,8 @@ class PersonalStepTest {
       run(federation);
 
       JsonNode verdict = federation.site("d").report().path("verdict");
-      assertThat(verdict.path("outcome").asText()).isEqualTo("harmed");
-      assertThat(verdict.path("set").asText()).isEqualTo("validation");
+      assertThat(verdict.path("outcome").asString()).isEqualTo("harmed");
+      assertThat(verdict.path("set").asString()).isEqualTo("validation");
       assertThat(federation.site("d").personalModel()).hasSize(3);
     }
   }
@@ -148,7 +148,7 @@ class PersonalStepTest {
       run(federation);
 
       assertThat(fetch(federation).benefit()).isEmpty();
-      assertThat(federation.site("a").report().at("/personal/note").asText())
+      assertThat(federation.site("a").report().at("/personal/note").asString())
           .contains("not private");
       assertThat(federation.site("a").disk.chargedSteps).isEqualTo(200);
     }
@@ -201,7 +201,7 @@ class PersonalStepTest {
       federation.finish(60);
       federation.clock.run(1);
 
-      assertThat(federation.site("d").report().at("/personal/model").asText())
+      assertThat(federation.site("d").report().at("/personal/model").asString())
           .isEqualTo("local-only");
     }
   }

@@ -1,6 +1,5 @@
 package dev.starling.site;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.federation.Benefit;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteProgress;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /** Checks each message, answer and step of one site at the moment at which it happens. */
 final class SiteMonitor {
@@ -248,7 +248,7 @@ final class SiteMonitor {
     while (entriesRead < site.disk.auditEntries.size()) {
       JsonNode entry = site.disk.auditEntries.get(entriesRead++);
       for (JsonNode receiver : entry.path("to")) {
-        unused.merge(List.of(entry.path("what").asText(), receiver.asText()), 1, Integer::sum);
+        unused.merge(List.of(entry.path("what").asString(), receiver.asString()), 1, Integer::sum);
       }
     }
     List<String> key = List.of(what, unused.containsKey(List.of(what, to)) ? to : SitePolicy.ANY);

@@ -3,7 +3,6 @@ package dev.starling.site;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteProgress;
 import dev.starling.policy.SitePolicy;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Outages of known kinds, in virtual time. A run takes about 20 s unless it has to wait. */
 @Tag("compute")
@@ -187,7 +187,7 @@ class SiteOutagesTest {
     assertThat(submitter.means()).isEmpty();
     for (VirtualSite site : federation.sites()) {
       assertThat(site.model()).hasSize(3);
-      assertThat(site.report().path("withheld").asText())
+      assertThat(site.report().path("withheld").asString())
           .contains("wait of 60 s", "fewer than 3 sites");
       assertThat(site.report().at("/together/rows").asInt()).isEqualTo(MemoryDisk.ROWS);
       assertThat(site.disk.audited("event", "ended")).hasSize(1);
@@ -202,10 +202,10 @@ class SiteOutagesTest {
     clock.run(30);
 
     JsonNode lost = site("a").report().at("/sites/3");
-    assertThat(lost.path("site").asText()).isEqualTo("d");
+    assertThat(lost.path("site").asString()).isEqualTo("d");
     assertThat(lost.path("steps").asLong()).isCloseTo(site("d").monitor.steps, within(2L));
     assertThat(lost.at("/exchanges/sent").asLong()).isPositive();
-    assertThat(lost.path("absences").findValuesAsText("returned")).containsExactly("false");
+    assertThat(lost.path("absences").findValuesAsString("returned")).containsExactly("false");
     assertThat(site("a").report().at("/sites/1/absences")).isEmpty();
   }
 
@@ -223,7 +223,7 @@ class SiteOutagesTest {
     assertOneModelOf("a", "b", "c", "d");
     // The site skips the 80 or so updates that its peers have made meanwhile.
     assertThat(site("d").monitor.steps).isBetween(60L, 100L);
-    assertThat(site("a").report().at("/sites/3/absences").findValuesAsText("returned"))
+    assertThat(site("a").report().at("/sites/3/absences").findValuesAsString("returned"))
         .containsExactly("true");
   }
 

@@ -2,7 +2,6 @@ package dev.starling.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.policy.SitePolicy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Site a, in a run that a, b and c start and that d may join. */
 @Tag("compute")
@@ -98,11 +98,11 @@ class SiteRunTest {
     federation.clock.run(1);
 
     assertThat(site.disk.audited("event", "accepted").get(0).path("joiners"))
-        .map(JsonNode::asText)
+        .map(JsonNode::asString)
         .contains("d")
         .doesNotContain("e");
     assertThat(site.disk.audited("what", "updates").get(0).path("to"))
-        .map(JsonNode::asText)
+        .map(JsonNode::asString)
         .containsExactly("b", "c", "d");
   }
 

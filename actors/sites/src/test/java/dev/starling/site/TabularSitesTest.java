@@ -65,7 +65,7 @@ class TabularSitesTest {
 
   private static List<String> releases(VirtualSite site) {
     return site.disk.audited("event", "released").stream()
-        .map(entry -> entry.path("what").asText())
+        .map(entry -> entry.path("what").asString())
         .toList();
   }
 

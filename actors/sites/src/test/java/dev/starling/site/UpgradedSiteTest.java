@@ -2,7 +2,6 @@ package dev.starling.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteRequest;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Shows that a site with no {@code site.conf}, or with one of Starling 0.6, releases no new kind of
@@ -108,8 +108,8 @@ class UpgradedSiteTest {
     if (node.isArray()) {
       node.forEach(element -> collectPaths(path, element, paths));
     }
-    node.fieldNames()
-        .forEachRemaining(key -> {
+    node.propertyNames()
+        .forEach(key -> {
           // The keys of a map are the names of sites, or settings.
           boolean isOfMap = key.length() == 1 || key.contains(".");
           collectPaths(path + "." + (isOfMap ? "*" : key), node.get(key), paths);
@@ -119,7 +119,9 @@ class UpgradedSiteTest {
   private Set<String> auditedReleases() {
     Set<String> kinds = new TreeSet<>();
     for (VirtualSite site : federation.sites()) {
-      site.disk.audited("event", "released").forEach(line -> kinds.add(line.get("what").asText()));
+      site.disk
+          .audited("event", "released")
+          .forEach(line -> kinds.add(line.get("what").asString()));
     }
     return kinds;
   }

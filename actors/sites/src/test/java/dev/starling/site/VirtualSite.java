@@ -2,7 +2,6 @@ package dev.starling.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.policy.SitePolicy;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +18,7 @@ import org.slf4j.Marker;
 import org.slf4j.event.Level;
 import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
+import tools.jackson.databind.JsonNode;
 
 /** Hosts a real {@link SiteProtocol} in a {@link VirtualFederation}, as a node does. */
 final class VirtualSite implements SiteNetwork, SiteWorker, SiteSignatures {

@@ -2,8 +2,6 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.cluster.node.TestRun;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LaneCounter;
@@ -25,6 +23,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class LaneTimelineTest {
   private static final RunDescription.Clock PACED = TestRun.paced(50);
@@ -53,7 +53,7 @@ class LaneTimelineTest {
           // A double of microseconds since the machine began is no more exact.
           .isGreaterThan(doneUntil.getOrDefault(lane, 0.0) - 0.01);
       doneUntil.put(lane, span.get("ts").asDouble() + span.get("dur").asDouble());
-      done.add(span.get("name").asText().replaceAll(" .*", "") + " on " + lane);
+      done.add(span.get("name").asString().replaceAll(" .*", "") + " on " + lane);
       if (span.has("args")) {
         assertThat(span.at("/args/learner").asInt() % 2).as("%s", span).isEqualTo(lane);
       }
@@ -93,7 +93,7 @@ class LaneTimelineTest {
     JsonNode trace = new ObjectMapper().readTree(path.toFile());
     assertThat(trace.at("/otherData/left_out").asLong()).isZero();
     return StreamSupport.stream(trace.get("traceEvents").spliterator(), false)
-        .filter(event -> event.get("ph").asText().equals("X"))
+        .filter(event -> event.get("ph").asString().equals("X"))
         .sorted(Comparator.comparingDouble(event -> event.get("ts").asDouble()))
         .toList();
   }

@@ -1,6 +1,5 @@
 package dev.starling.ops;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.starling.data.text.Pipes;
 import dev.starling.ops.launch.ParentWatch;
 import dev.starling.ops.process.Interruption;
@@ -14,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import picocli.CommandLine;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs the {@code predict} and {@code evaluate} commands of a Python script one after another, so

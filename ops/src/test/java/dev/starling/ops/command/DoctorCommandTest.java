@@ -2,8 +2,6 @@ package dev.starling.ops.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.ops.Capture;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.params.OpenBlas;
@@ -11,6 +9,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class DoctorCommandTest {
 
@@ -38,9 +38,9 @@ class DoctorCommandTest {
     assertThat(root.get("checks")).hasSize(20);
     assertThat(root.get("checks"))
         .anySatisfy(check -> {
-          assertThat(check.get("check").asText()).isEqualTo("driver directory");
-          assertThat(check.get("level").asText()).isEqualTo("fault");
-          assertThat(check.get("remedy").asText()).contains("--aeron-directory");
+          assertThat(check.get("check").asString()).isEqualTo("driver directory");
+          assertThat(check.get("level").asString()).isEqualTo("fault");
+          assertThat(check.get("remedy").asString()).contains("--aeron-directory");
         });
   }
 }

@@ -2,8 +2,6 @@ package dev.starling.ops.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.ops.Capture;
 import dev.starling.ops.JvmFlags;
 import dev.starling.ops.process.ExitCode;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs the commands in one JVM that has {@link WindowsRules} and the line ends of Windows. */
 class ActingAsWindowsTest {

@@ -3,8 +3,6 @@ package dev.starling.ops.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The alert rules and the dashboard's queries of docs/monitoring. */
 class MonitoringTest {
@@ -59,9 +59,10 @@ class MonitoringTest {
     List<Map<String, String>> rules = new ArrayList<>();
     for (JsonNode panel : JSON.readTree(FOLDER.resolve("grafana.json").toFile()).get("panels")) {
       for (JsonNode query : panel.get("targets")) {
-        String name = "panel" + panel.get("id").asText() + ":" + query.get("refId").asText();
+        String name = "panel" + panel.get("id").asString() + ":" + query.get("refId").asString();
         rules.add(
-            Map.of("record", name, "expr", query.get("expr").asText().replace("$instance", ".*")));
+            Map.of(
+                "record", name, "expr", query.get("expr").asString().replace("$instance", ".*")));
       }
     }
     return rules;

@@ -1,8 +1,5 @@
 package dev.starling.data.parquet;
 
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.data.DataSchema;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +13,10 @@ import java.util.Set;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.MessageType;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The facts on columns that pandas, Arrow and Spark keep beside Parquet's own schema. */
 final class WriterMetadata {
@@ -49,16 +50,16 @@ final class WriterMetadata {
             .with(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
             .readTree(entries.getOrDefault("pandas", "{}"));
     for (JsonNode index : pandas.path("index_columns")) {
-      if (index.isTextual()) {
-        indices.add(index.asText());
+      if (index.isString()) {
+        indices.add(index.asString(""));
       }
     }
     for (JsonNode column : pandas.path("columns")) {
-      if (column.path("pandas_type").asText().equals("categorical")) {
-        pandasCategories.add(column.path("name").asText());
+      if (column.path("pandas_type").asString("").equals("categorical")) {
+        pandasCategories.add(column.path("name").asString(""));
       }
-      if (column.path("numpy_type").asText().startsWith("timedelta64")) {
-        pandasDurations.add(column.path("name").asText());
+      if (column.path("numpy_type").asString("").startsWith("timedelta64")) {
+        pandasDurations.add(column.path("name").asString(""));
       }
     }
     try {
@@ -73,11 +74,11 @@ final class WriterMetadata {
       for (JsonNode field :
           JSON.readTree(entries.getOrDefault("org.apache.spark.sql.parquet.row.metadata", "{}"))
               .path("fields")) {
-        if (field.path("type").asText().matches("interval (day|hour|minute|second).*")) {
-          units.put(field.path("name").asText(), "us");
+        if (field.path("type").asString("").matches("interval (day|hour|minute|second).*")) {
+          units.put(field.path("name").asString(""), "us");
         }
       }
-    } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException unreadable) {
+    } catch (JacksonException | IllegalArgumentException | IndexOutOfBoundsException unreadable) {
       // The rows are sound without these entries.
       units.clear();
       arrowCategories.clear();

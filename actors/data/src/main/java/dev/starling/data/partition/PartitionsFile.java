@@ -1,8 +1,5 @@
 package dev.starling.data.partition;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSplit;
 import dev.starling.data.SourceRows;
@@ -13,6 +10,9 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The user's own partitions, of the split {@code file:PATH}: a JSON array with an array of row
@@ -77,15 +77,13 @@ public record PartitionsFile(Path path) {
       int[][] rows =
           JsonMapper.builder()
               .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-              .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-              .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
               .build()
-              .readValue(in, int[][].class);
+              .readValue(in.readAllBytes(), int[][].class);
       if (rows == null || rows.length == 0 || Arrays.asList(rows).contains(null)) {
         throw new DataException(path + expected);
       }
       return rows;
-    } catch (JsonProcessingException malformed) {
+    } catch (JacksonException malformed) {
       throw new DataException(path + expected, malformed);
     } catch (IOException error) {
       throw DataFile.unreadable(path.toString(), error);

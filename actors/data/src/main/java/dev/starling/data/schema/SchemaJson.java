@@ -1,17 +1,5 @@
 package dev.starling.data.schema;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.check.Check;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
@@ -35,6 +23,18 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.commons.io.function.Uncheck;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes schema files. The format is that of {@code features} and {@code target} in
@@ -52,7 +52,7 @@ public final class SchemaJson {
   private static final String RANGE = "range";
 
   static final JsonMapper MAPPER =
-      JsonMapper.builder()
+      JsonMapper.builderWithJackson2Defaults()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -60,15 +60,17 @@ public final class SchemaJson {
 
   /** Writes one line, with a space after each colon and comma. */
   private static final ObjectWriter ONE_LINE =
-      MAPPER.writer(
-          new DefaultPrettyPrinter(
-                  Separators.createDefaultInstance()
-                      .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
-                      .withObjectEntrySpacing(Separators.Spacing.AFTER)
-                      .withArrayValueSpacing(Separators.Spacing.AFTER)
-                      .withArrayEmptySeparator(""))
-              .withObjectIndenter(null)
-              .withArrayIndenter(null));
+      MAPPER
+          .writer()
+          .with(
+              new DefaultPrettyPrinter(
+                      Separators.createDefaultInstance()
+                          .withObjectNameValueSpacing(Separators.Spacing.AFTER)
+                          .withObjectEntrySpacing(Separators.Spacing.AFTER)
+                          .withArrayElementSpacing(Separators.Spacing.AFTER)
+                          .withArrayEmptySeparator(""))
+                  .withObjectIndenter(null)
+                  .withArrayIndenter(null));
 
   private SchemaJson() {}
 
@@ -172,7 +174,7 @@ public final class SchemaJson {
   private static AgreedSchema read(String name, String json) {
     try {
       return schema(MAPPER.readTree(json));
-    } catch (JsonProcessingException error) {
+    } catch (JacksonException error) {
       int line = error.getLocation() == null ? 0 : error.getLocation().getLineNr();
       throw new DataException(
           "%s is not valid JSON%s: %s"
@@ -203,7 +205,7 @@ public final class SchemaJson {
     Map<String, String> units = new HashMap<>();
     tree.path("units")
         .properties()
-        .forEach(unit -> units.put(unit.getKey(), unit.getValue().asText()));
+        .forEach(unit -> units.put(unit.getKey(), unit.getValue().asString("")));
     return new AgreedSchema(new DataSchema(columns, target, units), ranges);
   }
 
@@ -222,7 +224,7 @@ public final class SchemaJson {
     /** Reads an entry, adds its name and its range, and names the column in any error. */
     static <T> T parse(
         JsonNode node, Set<String> names, Map<String, Range> ranges, Function<Entry, T> reading) {
-      String name = NormalCell.of(node.path("name").asText(""));
+      String name = NormalCell.of(node.path("name").asString(""));
       if (!(node instanceof ObjectNode object) || name.isEmpty()) {
         throw new DataException("each feature and the target need a 'name'");
       }
@@ -292,8 +294,8 @@ public final class SchemaJson {
       ArrayNode normalized = node.putArray(key);
       Set<String> seen = new HashSet<>();
       for (JsonNode each : given) {
-        String text = NormalCell.of(each.asText());
-        if (each.isContainerNode() || each.isNull() || !seen.add(text)) {
+        String text = NormalCell.of(each.asString(""));
+        if (each.isContainer() || each.isNull() || !seen.add(text)) {
           throw new DataException(
               "'%s' must list different texts, but has %s".formatted(key, each));
         }
@@ -307,10 +309,10 @@ public final class SchemaJson {
         return MAPPER.treeToValue(node, type);
       } catch (UnrecognizedPropertyException error) {
         throw new DataException("unknown key '%s'".formatted(error.getPropertyName()), error);
-      } catch (JsonProcessingException error) {
+      } catch (JacksonException error) {
         String key =
-            error instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()
-                ? mapping.getPath().get(0).getFieldName()
+            error instanceof DatabindException mapping && !mapping.getPath().isEmpty()
+                ? mapping.getPath().get(0).getPropertyName()
                 : "a key";
         throw new DataException("'%s' has a value of the wrong type".formatted(key), error);
       }

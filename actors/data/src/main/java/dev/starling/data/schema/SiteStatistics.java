@@ -1,12 +1,12 @@
 package dev.starling.data.schema;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.starling.data.DataException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
+import tools.jackson.core.JacksonException;
 
 /**
  * The statistics of a site's training table, from which {@link SchemaMerge} derives a schema. A
@@ -54,7 +54,7 @@ public record SiteStatistics(
     try {
       return SchemaEntries.present(
           "statistics", SchemaJson.MAPPER.readValue(json, SiteStatistics.class));
-    } catch (JsonProcessingException | IllegalArgumentException error) {
+    } catch (JacksonException | IllegalArgumentException error) {
       throw new DataException("a site's statistics are invalid", error)
           .sharing("a site's statistics are invalid");
     }

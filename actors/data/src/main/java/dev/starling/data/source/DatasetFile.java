@@ -1,7 +1,5 @@
 package dev.starling.data.source;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
@@ -22,6 +20,8 @@ import java.nio.FloatBuffer;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads the labels of the arrays or the PyTorch {@code Dataset} that the Python package has
@@ -83,7 +83,9 @@ final class DatasetFile {
     try (DataInputStream in = new DataInputStream(DataFile.open(source.path()))) {
       header =
           in.readInt() == MAGIC
-              ? new JsonMapper().readValue(in.readNBytes(Math.max(0, in.readInt())), Header.class)
+              ? JsonMapper.builderWithJackson2Defaults()
+                  .build()
+                  .readValue(in.readNBytes(Math.max(0, in.readInt())), Header.class)
               : null;
       if (header == null || !header.isValid()) {
         throw source.refused(foreign);
@@ -92,7 +94,7 @@ final class DatasetFile {
       if (values.limit() < 2 * header.rows()) {
         throw new EOFException();
       }
-    } catch (JsonProcessingException malformed) {
+    } catch (JacksonException malformed) {
       throw source.refused(foreign);
     } catch (IOException error) {
       throw DataFile.unreadable(source.path().toString(), error);

@@ -1,7 +1,5 @@
 package dev.starling.model.dl4j;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -14,6 +12,9 @@ import java.util.zip.ZipFile;
 import org.nd4j.linalg.api.buffer.DataType;
 import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.factory.Nd4j;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The content of a network file: a zip from DL4J's {@code ModelSerializer}, a JSON configuration,
@@ -51,16 +52,16 @@ record NetworkFile(
       return begin[0] == 'P' && begin[1] == 'K'
           ? fromZip(file)
           : fromJson(Files.readString(file, StandardCharsets.UTF_8));
-    } catch (IOException error) {
+    } catch (IOException | JacksonException error) {
       throw new IllegalArgumentException(
           file + " cannot be read as a DL4J network: " + error.getMessage(), error);
     }
   }
 
-  private static NetworkFile fromJson(String text) throws IOException {
+  private static NetworkFile fromJson(String text) {
     JsonNode kept = new JsonMapper().readTree(text).path(IN_SAVED_MODEL);
     return new NetworkFile(
-        kept.isTextual() ? kept.textValue() : text, Optional.empty(), Optional.empty());
+        kept.isString() ? kept.stringValue() : text, Optional.empty(), Optional.empty());
   }
 
   private static NetworkFile fromZip(Path file) throws IOException {

@@ -1,8 +1,5 @@
 package dev.starling.model.dl4j;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.starling.data.DataSchema;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
@@ -18,6 +15,9 @@ import org.deeplearning4j.nn.graph.ComputationGraph;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 import org.nd4j.linalg.api.buffer.DataType;
 import org.nd4j.linalg.api.ndarray.INDArray;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A DL4J network architecture, with optional pretrained parameters.
@@ -57,7 +57,7 @@ record NetworkSpec(
     JsonNode tree;
     try {
       tree = JSON.readTree(definition);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException(name + " is not a DL4J network: it contains no JSON", e);
     }
     boolean isGraph = tree.has("vertices");

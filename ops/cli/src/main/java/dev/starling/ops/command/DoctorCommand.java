@@ -1,8 +1,5 @@
 package dev.starling.ops.command;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.check.Check;
 import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.HostPort;
@@ -37,6 +34,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code starling doctor}: checks whether this machine can run a node. */
 @Command(

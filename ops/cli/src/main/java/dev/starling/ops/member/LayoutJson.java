@@ -1,8 +1,5 @@
 package dev.starling.ops.member;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.cluster.group.SharedFile;
 import dev.starling.learning.external.TensorLayout;
 import dev.starling.learning.external.TensorLayout.Tensor;
@@ -11,6 +8,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Reads the line of JSON with which a trainer describes its model. */
 public final class LayoutJson {
@@ -34,12 +34,8 @@ public final class LayoutJson {
     JsonNode root;
     try {
       root = new ObjectMapper().readTree(line.toByteArray());
-    } catch (IOException malformed) {
-      throw invalid(
-          "is not JSON: "
-              + (malformed instanceof JacksonException json
-                  ? json.getOriginalMessage()
-                  : malformed.getMessage()));
+    } catch (JacksonException malformed) {
+      throw invalid("is not JSON: " + malformed.getOriginalMessage());
     }
     if (!root.path("tensors").isArray()) {
       throw invalid("must be one line of JSON with the array \"tensors\"");
@@ -61,10 +57,10 @@ public final class LayoutJson {
     }
     List<Tensor> tensors = new ArrayList<>();
     for (JsonNode tensor : array) {
-      if (!tensor.path("name").isTextual() || !tensor.path("shape").isArray()) {
+      if (!tensor.path("name").isString() || !tensor.path("shape").isArray()) {
         throw invalid("needs a \"name\" and a \"shape\" for tensor " + tensors.size());
       }
-      String name = tensor.path("name").asText();
+      String name = tensor.path("name").asString("");
       List<Long> shape = new ArrayList<>();
       for (JsonNode size : tensor.path("shape")) {
         if (!size.isIntegralNumber() || !size.canConvertToLong()) {
@@ -72,7 +68,7 @@ public final class LayoutJson {
         }
         shape.add(size.longValue());
       }
-      String details = tensor.path("type").asText() + " " + tensor.path("hash").asText();
+      String details = tensor.path("type").asString("") + " " + tensor.path("hash").asString("");
       tensors.add(new Tensor(name, shape, details.strip()));
     }
     return tensors;

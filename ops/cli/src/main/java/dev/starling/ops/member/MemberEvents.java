@@ -1,7 +1,5 @@
 package dev.starling.ops.member;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.cluster.group.SharedFile;
 import dev.starling.learning.external.FragmentQueue;
 import dev.starling.learning.external.TensorLayout;
@@ -9,6 +7,8 @@ import dev.starling.ops.process.Failure;
 import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.Optional;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes the lines of JSON that tell a trainer how its node starts. */
 public final class MemberEvents {

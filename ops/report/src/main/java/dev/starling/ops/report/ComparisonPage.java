@@ -3,7 +3,6 @@ package dev.starling.ops.report;
 import static dev.starling.summary.NumberFormats.count;
 import static dev.starling.summary.NumberFormats.precise;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.report.HtmlPage.Role;
 import dev.starling.ops.text.FactTable;
@@ -14,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * HTML page that compares finished runs: overlaid curves against updates, seconds and bytes, and a
@@ -74,7 +74,7 @@ public final class ComparisonPage {
     } else if (value.isIntegralNumber()) {
       figures.put(key, count(value.longValue()));
     } else if (!value.isArray() && !value.isNull()) {
-      figures.put(key, value.isNumber() ? precise(value.doubleValue()) : value.asText());
+      figures.put(key, value.isNumber() ? precise(value.doubleValue()) : value.asString(""));
     }
     return figures;
   }

@@ -1,12 +1,12 @@
 package dev.starling.ops.web;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.measure.LastLearners;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.Symptom;
 import dev.starling.ops.text.Symptoms;
 import dev.starling.summary.LaggingLearner;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes the stragglers and their causes as JSON. Some learner is always last, so one is named only

@@ -1,12 +1,12 @@
 package dev.starling.ops.web;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.NodeReport;
 import dev.starling.ops.nodes.StatusText;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes a cluster's nodes as JSON for the live page. Stateless. */
 final class NodesJson {

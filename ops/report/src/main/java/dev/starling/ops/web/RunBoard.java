@@ -1,8 +1,5 @@
 package dev.starling.ops.web;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.LastLearners;
@@ -19,6 +16,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The state of a run as the live page shows it. Updates are only stored, and serialized on demand,

@@ -1,8 +1,5 @@
 package dev.starling.ops.web;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -21,6 +18,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A headless Chromium, driven by its chromedriver in the WebDriver protocol (W3C). Both are found
@@ -56,7 +56,7 @@ final class Browser implements AutoCloseable {
     wanted.putObject("timeouts").put("script", TIMEOUT_MILLIS);
     ObjectNode options = wanted.putObject("goog:chromeOptions").put("binary", chromium.toString());
     arguments(profile).forEach(options.putArray("args")::add);
-    session = sessions + "/" + send("POST", sessions, asked).get("sessionId").asText();
+    session = sessions + "/" + send("POST", sessions, asked).get("sessionId").asString();
   }
 
   /** Starts one; empty where there is none on this machine. */

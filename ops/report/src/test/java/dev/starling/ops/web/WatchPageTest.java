@@ -77,11 +77,11 @@ class WatchPageTest {
       assertThat(browser.read("document.querySelectorAll('main img').length").asInt())
           .as("names of data, classes and nodes are text")
           .isZero();
-      assertThat(browser.read("document.querySelector('#split li').textContent").asText())
+      assertThat(browser.read("document.querySelector('#split li').textContent").asString())
           .isEqualTo(MARKUP);
 
       String paper = "getComputedStyle(document.body).backgroundColor";
-      String light = browser.read(paper).asText();
+      String light = browser.read(paper).asString();
       browser.narrow(390);
       browser.darken();
       browser.await(paper + " !== '" + light + "'");

@@ -1,8 +1,5 @@
 package dev.starling.ops.nodes;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.messages.QueuedRun;
@@ -16,6 +13,9 @@ import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.SummaryJson;
 import dev.starling.summary.TransportSummary;
 import java.util.Locale;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats a cluster's status as JSON, omitting unknown values. Stateless. */
 public final class StatusJson {

@@ -1,11 +1,11 @@
 package dev.starling.ops.predict;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.starling.data.sample.PredictionInput.Cell;
 import dev.starling.saved.UniqueNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * JSON Lines. Each object has the input cells by column name, {@code prediction} and, for

@@ -1,14 +1,14 @@
 package dev.starling.ops.runs;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.starling.saved.IoErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The results of a run among sites, as any release has written them: the submitter's {@code
@@ -43,7 +43,7 @@ public record SitesSummary(JsonNode json) {
     }
     try {
       JsonNode json = new JsonMapper().readTree(Files.readAllBytes(file));
-      if (!json.path("run").isTextual()) {
+      if (!json.path("run").isString()) {
         throw corrupt(file, "it names no run", null);
       }
       return Optional.of(new SitesSummary(json));
@@ -59,12 +59,12 @@ public record SitesSummary(JsonNode json) {
   }
 
   String runId() {
-    return json.path("run").asText();
+    return json.path("run").asString("");
   }
 
   /** Names the owner of the scored rows. */
   String scope() {
-    return json.has("site") ? "site " + json.path("site").asText() : "all sites";
+    return json.has("site") ? "site " + json.path("site").asString("") : "all sites";
   }
 
   /** Returns the number of sites that took part. Early releases list only those of the mean. */

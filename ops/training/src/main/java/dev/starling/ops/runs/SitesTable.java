@@ -1,12 +1,12 @@
 package dev.starling.ops.runs;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.starling.ops.text.FactTable;
 import dev.starling.summary.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /** Formats the scores of runs among sites as a terminal table. Stateless. */
 public final class SitesTable {
@@ -40,7 +40,7 @@ public final class SitesTable {
     List<Row> rows = new ArrayList<>(List.of(row(name, run)));
     if (!run.json().has("site")) {
       for (JsonNode site : run.json().path("sites")) {
-        rows.add(new Row("", "site " + site.path("site").asText(), site));
+        rows.add(new Row("", "site " + site.path("site").asString(""), site));
       }
     }
     return text(rows);
@@ -56,7 +56,7 @@ public final class SitesTable {
         new FactTable<>(rows)
             .words("run", Row::run)
             .words("scored at", Row::scope)
-            .words("verdict", row -> row.scores().at("/verdict/outcome").textValue())
+            .words("verdict", row -> row.scores().at("/verdict/outcome").stringValue(null))
             .figures("test rows", row -> NumberFormats.fixed(row.score("together", "rows"), 0));
     for (Metric metric : METRICS) {
       if (rows.stream().anyMatch(row -> row.score("together", metric.key()) != null)) {

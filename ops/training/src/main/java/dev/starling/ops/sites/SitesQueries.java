@@ -1,8 +1,5 @@
 package dev.starling.ops.sites;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.PooledColumn;
 import dev.starling.data.schema.SchemaJson;
@@ -28,6 +25,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Asks sites for scores or statistics, without a run. A site that refuses is left out with a

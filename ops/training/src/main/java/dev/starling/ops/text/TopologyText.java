@@ -5,8 +5,6 @@ import static dev.starling.summary.NumberFormats.count;
 import static dev.starling.summary.NumberFormats.precise;
 import static dev.starling.summary.NumberFormats.share;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.summary.NumberFormats;
 import dev.starling.topology.EdgeRates;
 import dev.starling.topology.GraphFacts;
@@ -14,6 +12,8 @@ import dev.starling.topology.GraphFacts.Span;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats the properties of a topology as text or JSON. Stateless. */
 public final class TopologyText {

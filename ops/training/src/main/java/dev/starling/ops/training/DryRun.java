@@ -1,11 +1,11 @@
 package dev.starling.ops.training;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.config.DerivedValue;
 import dev.starling.ops.terminal.Console;
 import java.util.List;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Prints the result of {@code --dry-run}. Stateless. */
 public final class DryRun {

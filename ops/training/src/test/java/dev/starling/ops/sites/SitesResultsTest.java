@@ -2,8 +2,6 @@ package dev.starling.ops.sites;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.starling.federation.Participation;
 import dev.starling.federation.SiteFault;
 import dev.starling.federation.SiteProgress;
@@ -34,6 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Gives the submitter made-up answers. Each letter of a string names a site. */
 class SitesResultsTest {

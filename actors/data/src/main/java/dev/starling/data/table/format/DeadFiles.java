@@ -2,9 +2,6 @@ package dev.starling.data.table.format;
 
 import static dev.starling.data.table.format.PartFolder.nameOf;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.data.DataException;
 import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.frozen.ReadingVersion;
@@ -32,6 +29,10 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Looks for files that are no longer, or never were, part of their table. The JSON logs of the
@@ -58,7 +59,7 @@ public final class DeadFiles {
   private static final String DELTA = "a Delta Lake table";
   private static final String HUDI = "a Hudi table";
   private static final String ICEBERG = "an Iceberg table";
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
   private static final Pattern TRANSACTION = Pattern.compile("-tid-(\\d+)-");
 
   private static final Pattern DUCKLAKE_FILE =
@@ -220,8 +221,8 @@ public final class DeadFiles {
     Map<String, Evidence> states = new HashMap<>();
     for (Path marker : list(root, "_committed_.*")) {
       for (JsonNode commit : entries(marker)) {
-        commit.path("added").forEach(name -> states.putIfAbsent(name.asText(), Evidence.ALIVE));
-        commit.path("removed").forEach(name -> states.put(name.asText(), Evidence.DEAD));
+        commit.path("added").forEach(name -> states.putIfAbsent(name.asString(""), Evidence.ALIVE));
+        commit.path("removed").forEach(name -> states.put(name.asString(""), Evidence.DEAD));
       }
     }
     return worst(
@@ -247,7 +248,7 @@ public final class DeadFiles {
       String text =
           new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceFirst("^v\\d+", "");
       JSON.readerFor(JsonNode.class).<JsonNode>readValues(text).readAll(entries);
-    } catch (JsonProcessingException torn) {
+    } catch (JacksonException torn) {
       // A writer that has crashed leaves half an entry. The entries before it are still evidence.
     } catch (IOException error) {
       throw new UncheckedIOException(error);
@@ -256,7 +257,7 @@ public final class DeadFiles {
   }
 
   private static String pathOf(JsonNode entry) {
-    return PartFolder.unescaped(entry.path("path").asText());
+    return PartFolder.unescaped(entry.path("path").asString(""));
   }
 
   private static List<Path> list(Path folder, String names) {

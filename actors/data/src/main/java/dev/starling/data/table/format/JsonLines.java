@@ -1,11 +1,5 @@
 package dev.starling.data.table.format;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import dev.starling.data.DataException;
 import dev.starling.data.text.TextFile;
 import java.io.IOException;
@@ -18,6 +12,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /**
  * Reads JSON lines, one object per sample, as a table with a column per key. Nested values get
@@ -99,9 +101,8 @@ record JsonLines(List<String> names, String nanCell) implements RowSyntax {
   }
 
   private void forEachObject(String name, Reader text, ObjectSink sink) throws IOException {
-    JsonParser parser = JSON.createParser(text);
     long line = 0;
-    try (parser) {
+    try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), text)) {
       while (parser.nextToken() != null) {
         line = parser.currentTokenLocation().getLineNr();
         if (parser.currentToken() != JsonToken.START_OBJECT) {
@@ -114,16 +115,17 @@ record JsonLines(List<String> names, String nanCell) implements RowSyntax {
         }
         line = 0;
       }
-    } catch (JsonProcessingException error) {
+    } catch (JacksonIOException error) {
+      throw error.getCause();
+    } catch (JacksonException error) {
       long at = line > 0 || error.getLocation() == null ? line : error.getLocation().getLineNr();
       throw RowErrors.of(name, at, "is not valid JSON", error.getOriginalMessage());
     }
   }
 
-  /** Adds the scalars within the current object or array. Jackson limits the depth to 1,000. */
+  /** Adds the scalars within the current object or array. Jackson limits the depth to 500. */
   private void flatten(
-      String name, long line, JsonParser parser, String prefix, Map<String, String> cells)
-      throws IOException {
+      String name, long line, JsonParser parser, String prefix, Map<String, String> cells) {
     for (int index = 0; !parser.nextValue().isStructEnd(); index++) {
       String field = parser.currentName();
       String key = prefix + (field == null ? Integer.toString(index) : field);
@@ -131,7 +133,7 @@ record JsonLines(List<String> names, String nanCell) implements RowSyntax {
         flatten(name, line, parser, key + ".", cells);
         continue;
       }
-      String cell = parser.currentToken() == JsonToken.VALUE_NULL ? "" : parser.getText();
+      String cell = parser.currentToken() == JsonToken.VALUE_NULL ? "" : parser.getString();
       boolean isNan = parser.currentToken().isNumeric() && cell.equals("NaN");
       if (cells.put(key, isNan ? nanCell : cell) != null) {
         throw RowErrors.of(name, line, "has two values for one column; rename a key", key);

@@ -1,8 +1,5 @@
 package dev.starling.data.table.format;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.starling.data.DataException;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.text.DataFile;
@@ -18,6 +15,11 @@ import java.util.StringJoiner;
 import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.exc.JacksonIOException;
 
 /**
  * Reads the JSON format of the LEAF benchmark (Caldas et al., 2018): {@code {"users": […],
@@ -52,12 +54,12 @@ public final class LeafJson {
   public static void forEachSample(Path file, BiPredicate<String, List<String>> sink) {
     boolean hasUsers = false;
     try (InputStream in = DataFile.open(file);
-        JsonParser parser = JsonLines.JSON.createParser(in)) {
+        JsonParser parser = JsonLines.JSON.createParser(ObjectReadContext.empty(), in)) {
       parser.nextToken();
-      while (parser.nextToken() == JsonToken.FIELD_NAME) {
+      while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
         boolean isData = parser.currentName().equals(USER_DATA);
         if (parser.nextToken() == JsonToken.START_OBJECT && isData) {
-          while (parser.nextToken() == JsonToken.FIELD_NAME) {
+          while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
             String user = parser.currentName();
             parser.nextToken();
             if (!new User(file, user, parser).passTo(sink)) {
@@ -73,7 +75,9 @@ public final class LeafJson {
         throw new DataException(
             file + " goes on after LEAF's JSON object; keep several files apart, in one folder");
       }
-    } catch (JsonProcessingException error) {
+    } catch (JacksonIOException error) {
+      throw DataFile.unreadable(file.toString(), error.getCause());
+    } catch (JacksonException error) {
       throw new DataException(file + " is not valid JSON: " + error.getOriginalMessage(), error);
     } catch (IOException error) {
       throw DataFile.unreadable(file.toString(), error);
@@ -99,13 +103,13 @@ public final class LeafJson {
     private long bytes;
 
     /** Reads the value at which {@code parser} stands. */
-    User(Path file, String name, JsonParser parser) throws IOException {
+    User(Path file, String name, JsonParser parser) {
       this.file = file;
       this.name = name;
       this.parser = parser;
       int lists = 0;
       boolean isObject = parser.currentToken() == JsonToken.START_OBJECT;
-      while (isObject && parser.nextToken() == JsonToken.FIELD_NAME) {
+      while (isObject && parser.nextToken() == JsonToken.PROPERTY_NAME) {
         String key = parser.currentName();
         if (parser.nextToken() == JsonToken.START_ARRAY && (key.equals("x") || key.equals("y"))) {
           lists++;
@@ -131,7 +135,7 @@ public final class LeafJson {
     }
 
     /** Flattens nested lists of numbers and nulls. */
-    private String numbers() throws IOException {
+    private String numbers() {
       StringJoiner cells = new StringJoiner(",");
       int count = 0;
       int depth = 0;
@@ -153,15 +157,15 @@ public final class LeafJson {
       }
     }
 
-    private String label() throws IOException {
+    private String label() {
       if (!parser.currentToken().isScalarValue()) {
         throw misfit(labels.size());
       }
       return text();
     }
 
-    private String text() throws IOException {
-      return parser.currentToken() == JsonToken.VALUE_NULL ? "" : parser.getText();
+    private String text() {
+      return parser.currentToken() == JsonToken.VALUE_NULL ? "" : parser.getString();
     }
 
     private DataException misfit(int sample) {

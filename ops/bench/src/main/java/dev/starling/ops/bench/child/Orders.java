@@ -1,18 +1,18 @@
 package dev.starling.ops.bench.child;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.apache.commons.io.function.Uncheck;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Child side of the line-based command protocol. Used by the child's main thread. */
 public final class Orders {
   /** Prefix that distinguishes replies from anything that libraries print. */
   public static final String ANSWER = "= ";
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   private Orders() {}
 
@@ -45,7 +45,7 @@ public final class Orders {
 
   /** Parses a reply from {@link #encode}. */
   public static <T> T decode(String reply, Class<T> type) {
-    return Uncheck.get(() -> JSON.readValue(reply, type));
+    return JSON.readValue(reply, type);
   }
 
   /** Sends one reply to the parent. */

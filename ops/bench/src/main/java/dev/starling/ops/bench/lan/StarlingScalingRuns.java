@@ -1,7 +1,5 @@
 package dev.starling.ops.bench.lan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.ops.bench.process.ChildJvm;
 import dev.starling.ops.bench.process.TemporaryFiles;
 import java.io.IOException;
@@ -10,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Starling's side of {@link ScalingBenchmark}. Each run starts fresh JVMs, and returns the test
