@@ -10,13 +10,13 @@ import com.sun.management.ThreadMXBean;
 import dev.starling.cluster.ByteMutator;
 import dev.starling.cluster.membership.MemberRig;
 import dev.starling.cluster.messages.ClusterRegistrations;
+import dev.starling.platform.Daemons;
 import dev.starling.random.RandomStream;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,7 +67,7 @@ class MessageFuzzTest {
                 .apply(StarlingKryoSerializer.IDENTIFIER);
     types = new Registry(new ClusterRegistrations().messages()).types();
     // Each rejected draw fills in two stack traces, which are short outside JUnit's thread.
-    samples = CompletableFuture.supplyAsync(MessageFuzzTest::drawSamples).join();
+    samples = Daemons.supply("samples", MessageFuzzTest::drawSamples).join();
   }
 
   @AfterAll

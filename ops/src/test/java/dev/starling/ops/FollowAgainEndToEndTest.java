@@ -13,6 +13,7 @@ import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.resume.ResumeNote;
+import dev.starling.platform.Daemons;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.summary.RunSummary;
 import java.io.IOException;
@@ -56,7 +57,7 @@ class FollowAgainEndToEndTest {
       assertThat(kill(submit(node, out), out, "HUP")).isEqualTo(ExitCode.INTERRUPTED.number());
       List<MetricsRow> before = RunDirectory.ofStopped(out).readMetrics();
 
-      CompletableFuture<Capture> following = CompletableFuture.supplyAsync(() -> resume(node, out));
+      CompletableFuture<Capture> following = Daemons.supply("resume", () -> resume(node, out));
       await("more rows", () -> following.isDone() || rows(out) >= before.size() + 2);
       client.endRun(client.status().runId());
       Capture followed = following.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);

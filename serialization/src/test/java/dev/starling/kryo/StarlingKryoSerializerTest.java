@@ -120,13 +120,15 @@ class StarlingKryoSerializerTest {
     List<CompletableFuture<Void>> workers = new ArrayList<>();
     for (int worker = 0; worker < 4; worker++) {
       workers.add(
-          CompletableFuture.runAsync(() -> {
-            for (int round = 0; round < 200; round++) {
-              for (Sample message : SampleMessages.all(receiver)) {
-                assertThat(read(serializer.toBinary(message))).isEqualTo(message);
-              }
-            }
-          }));
+          CompletableFuture.runAsync(
+              () -> {
+                for (int round = 0; round < 200; round++) {
+                  for (Sample message : SampleMessages.all(receiver)) {
+                    assertThat(read(serializer.toBinary(message))).isEqualTo(message);
+                  }
+                }
+              },
+              Thread.ofPlatform().daemon()::start));
     }
     for (CompletableFuture<Void> worker : workers) {
       worker.get(WAIT_SECONDS, TimeUnit.SECONDS);

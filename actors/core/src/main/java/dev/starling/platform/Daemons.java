@@ -1,6 +1,8 @@
 package dev.starling.platform;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Supplier;
 
 /** Creates threads that do not keep the JVM alive. Stateless. */
 public final class Daemons {
@@ -17,6 +19,13 @@ public final class Daemons {
     Thread thread = create(name, work);
     thread.start();
     return thread;
+  }
+
+  /**
+   * Runs work that blocks. The common pool has one thread on two cores, and Akka's futures need it.
+   */
+  public static <T> CompletableFuture<T> supply(String name, Supplier<T> work) {
+    return CompletableFuture.supplyAsync(work, task -> start(name, task));
   }
 
   public static ThreadFactory named(String name) {

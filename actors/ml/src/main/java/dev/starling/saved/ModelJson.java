@@ -3,6 +3,7 @@ package dev.starling.saved;
 import dev.starling.check.Check;
 import dev.starling.data.DataSchema;
 import dev.starling.data.Scale;
+import dev.starling.data.schema.RequiredPrimitives;
 import dev.starling.model.ColumnEmbedding;
 import dev.starling.model.EmbeddingFit;
 import java.util.Arrays;
@@ -38,6 +39,7 @@ public final class ModelJson {
           .configureForJackson2()
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          .annotationIntrospector(new RequiredPrimitives())
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
 

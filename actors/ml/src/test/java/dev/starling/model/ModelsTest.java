@@ -56,6 +56,7 @@ final class ModelsTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '"',
       value = {
         "svm|unknown model 'svm'; known: linear, logistic, softmax,",
         "linear:3|unknown model 'linear:3'",

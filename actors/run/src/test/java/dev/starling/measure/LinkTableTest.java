@@ -91,7 +91,9 @@ class LinkTableTest {
     LinkLog busy = new LinkLog(Origins.of(5, 5, 1, 0));
     int pushes = 200_000;
     IntStream.range(0, 4)
-        .mapToObj(source -> CompletableFuture.runAsync(() -> push(busy, source, pushes)))
+        .mapToObj(source ->
+            CompletableFuture.runAsync(
+                () -> push(busy, source, pushes), Thread.ofPlatform().daemon()::start))
         .toList()
         .forEach(CompletableFuture::join);
     for (int push = 0; push < pushes; push++) {

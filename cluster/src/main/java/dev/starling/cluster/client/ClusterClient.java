@@ -36,6 +36,7 @@ import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.measure.LinkGathering;
 import dev.starling.measure.LinkPart;
 import dev.starling.measure.LinkTable;
+import dev.starling.platform.Daemons;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.shard.TableWorkers;
@@ -145,13 +146,16 @@ public final class ClusterClient implements AutoCloseable {
     ILoggerFactory unused = LoggerFactory.getILoggerFactory();
     // Start in parallel: the probe waits, and an actor system takes a second to load its classes.
     CompletableFuture<ActorSystem<Void>> starting =
-        CompletableFuture.supplyAsync(() ->
-            AkkaSettings.start(
-                Behaviors.empty(),
-                cluster,
-                AkkaSettings.forwarded(
-                    AkkaSettings.ofClient(own.boundHost(node), own.port(), overrides), forwarded),
-                tls));
+        Daemons.supply(
+            "starling-client-start",
+            () ->
+                AkkaSettings.start(
+                    Behaviors.empty(),
+                    cluster,
+                    AkkaSettings.forwarded(
+                        AkkaSettings.ofClient(own.boundHost(node), own.port(), overrides),
+                        forwarded),
+                    tls));
     HostPort reached;
     try {
       reached = JoinProbe.require(node, tls, PROBE_MILLIS, (int) TIMEOUT.toMillis());

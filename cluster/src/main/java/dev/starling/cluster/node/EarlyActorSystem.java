@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.starling.cluster.Futures;
 import dev.starling.cluster.joining.AkkaSettings;
+import dev.starling.platform.Daemons;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -23,7 +24,7 @@ public final class EarlyActorSystem implements AutoCloseable {
    */
   public EarlyActorSystem(NodeSettings settings) {
     lanesKey = NodeStart.newLanesKey(settings);
-    system = CompletableFuture.supplyAsync(() -> create(settings));
+    system = Daemons.supply("starling-actors-start", () -> create(settings));
   }
 
   /** The guardian's only message is its behaviour. */

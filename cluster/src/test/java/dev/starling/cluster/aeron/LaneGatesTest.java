@@ -25,7 +25,8 @@ class LaneGatesTest {
     gates.enter(1);
     long[] mark = gates.mark();
     CompletableFuture<Void> waiting =
-        CompletableFuture.runAsync(() -> gates.awaitPassage(LaneGates.NOBODY));
+        CompletableFuture.runAsync(
+            () -> gates.awaitPassage(LaneGates.NOBODY), Thread.ofPlatform().daemon()::start);
     assertThat(gates.havePassed(mark)).isFalse();
     assertThat(waiting).isNotDone();
     gates.leave(1);

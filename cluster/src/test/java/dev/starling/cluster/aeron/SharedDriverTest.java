@@ -193,8 +193,12 @@ class SharedDriverTest {
   void shouldStartOneDriverForTwoNodesThatNeedItAtOnce() {
     PlaneRig[] rigs = new PlaneRig[2];
     CompletableFuture.allOf(
-            CompletableFuture.runAsync(() -> rigs[0] = new PlaneRig(parent, HERE, HERE)),
-            CompletableFuture.runAsync(() -> rigs[1] = new PlaneRig(parent, HERE, HERE)))
+            CompletableFuture.runAsync(
+                () -> rigs[0] = new PlaneRig(parent, HERE, HERE),
+                Thread.ofPlatform().daemon()::start),
+            CompletableFuture.runAsync(
+                () -> rigs[1] = new PlaneRig(parent, HERE, HERE),
+                Thread.ofPlatform().daemon()::start))
         .join();
     assertThat(driversOf(parent)).hasSize(1);
     rigs[0].close();

@@ -296,6 +296,9 @@ public final class Training {
   public TrainingResult await() {
     try {
       return result.get();
+    } catch (CancellationException cancelled) {
+      // The future wraps the exception that says why.
+      throw cancelled.getCause() instanceof CancellationException own ? own : cancelled;
     } catch (InterruptedException asked) {
       Thread.currentThread().interrupt();
       throw new StarlingException(

@@ -55,6 +55,7 @@ public final class SchemaJson {
       JsonMapper.builderWithJackson2Defaults()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          .annotationIntrospector(new RequiredPrimitives())
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
 

@@ -217,7 +217,7 @@ class ClientDataTest {
         .hasMessageContaining("goes on after");
     Files.writeString(file, "{\"user_data\": {" + user.replace("\"y\"", "\"y\": [], \"y\"") + "}}");
     assertThatThrownBy(() -> DataSources.open(file.toString(), SEED))
-        .hasMessageContaining("Duplicate field 'y'");
+        .hasMessageContaining("Duplicate Object property \"y\"");
   }
 
   @Test

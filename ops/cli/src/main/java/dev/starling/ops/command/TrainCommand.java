@@ -34,6 +34,7 @@ import dev.starling.ops.training.FollowingTrainer;
 import dev.starling.ops.training.RemoteTrainer;
 import dev.starling.ops.training.Trainer;
 import dev.starling.ops.training.TrainingRun;
+import dev.starling.platform.Daemons;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.shard.TableWorkers;
 import java.net.ConnectException;
@@ -148,7 +149,7 @@ public final class TrainCommand extends TrainingCommand {
         early = Optional.of(ClusterTrainer.startEarly(own));
       } else if (own.clusterPort() == 0) {
         // A failed attempt could still hold a fixed port when the next one begins.
-        connecting = CompletableFuture.supplyAsync(() -> connect(own));
+        connecting = Daemons.supply("starling-connect", () -> connect(own));
       }
     } catch (RuntimeException invalid) {
       // The regular start meets the same error, and names the option that causes it.

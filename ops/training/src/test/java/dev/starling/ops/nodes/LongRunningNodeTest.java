@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
+import dev.starling.platform.Daemons;
 import dev.starling.timeline.Timeline;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -39,13 +40,15 @@ class LongRunningNodeTest {
             Timeline.NONE,
             started -> {});
     CompletableFuture<ExitCode> end =
-        CompletableFuture.supplyAsync(() -> {
-          try {
-            return node.run();
-          } catch (InterruptedException interrupted) {
-            throw new IllegalStateException(interrupted);
-          }
-        });
+        Daemons.supply(
+            "node",
+            () -> {
+              try {
+                return node.run();
+              } catch (InterruptedException interrupted) {
+                throw new IllegalStateException(interrupted);
+              }
+            });
     try {
       assertThat(end.copy().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join())
           .isEqualTo(ExitCode.OK);

@@ -89,10 +89,11 @@ enum Separator implements RowSyntax.Delimited {
   }
 
   private static DataException refused(String name, long line, CsvParseException error) {
+    // FastCSV counts lines from the start of its piece of the file.
     Throwable reason = error.getCause() == null ? error : error.getCause();
     return new DataException(
         "%s cannot be parsed as a table: row %d (%s); a quote may be missing there"
-            .formatted(name, line, reason.getMessage()),
+            .formatted(name, line, reason.getMessage().replaceFirst(" \\(record starting .*", "")),
         error);
   }
 }
