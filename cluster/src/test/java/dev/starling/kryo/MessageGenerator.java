@@ -100,7 +100,7 @@ final class MessageGenerator {
 
   /** Drawn anew for each attempt at the whole, the attempts of all levels would multiply. */
   private Object part(Class<?> type) {
-    List<Object> kept = parts.computeIfAbsent(type, unused -> new ArrayList<>());
+    List<Object> kept = parts.computeIfAbsent(type, _ -> new ArrayList<>());
     if (kept.size() >= KEPT_PARTS) {
       return pick(kept);
     }

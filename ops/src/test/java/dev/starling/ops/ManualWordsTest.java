@@ -153,7 +153,8 @@ class ManualWordsTest {
 
   private static boolean isOfJava(String name) {
     try {
-      return Class.forName("java.lang." + name) != null;
+      Class.forName("java.lang." + name);
+      return true;
     } catch (ClassNotFoundException none) {
       return false;
     }

@@ -47,7 +47,7 @@ final class ReusedKeys {
     try {
       Files.createDirectories(directory);
       Files.writeString(
-          TlsSettings.of(directory).key(), KEYS.computeIfAbsent(owner, unused -> newKey()));
+          TlsSettings.of(directory).key(), KEYS.computeIfAbsent(owner, _ -> newKey()));
     } catch (IOException fault) {
       throw new UncheckedIOException(fault);
     }

@@ -19,7 +19,7 @@ final class Pool<T> {
   T take() {
     if (idle.isEmpty()) {
       all.add(factory.get());
-      return all.get(all.size() - 1);
+      return all.getLast();
     }
     return idle.pop();
   }

@@ -46,7 +46,7 @@ record EdgeColumns(List<Integer> places, int count) {
       if (named >= 0) {
         places.add(named);
       } else if (!unknown.isEmpty() && places.size() + unknown.size() <= ROLES.size()) {
-        places.add(unknown.remove(0));
+        places.add(unknown.removeFirst());
       } else if (places.size() < 2) {
         throw new IllegalArgumentException(
             "the header does not tell which columns hold the learners; call them source and target");

@@ -87,7 +87,7 @@ class PushStatisticsTest {
     List<Integer> waiting = new ArrayList<>(IntStream.range(0, n).boxed().toList());
     while (!waiting.isEmpty()) {
       waiting.sort(Comparator.comparingDouble(learner -> arrival[learner]));
-      int from = waiting.remove(0);
+      int from = waiting.removeFirst();
       for (int to : waiting) {
         double hopSeconds =
             from / perMachine == to / perMachine

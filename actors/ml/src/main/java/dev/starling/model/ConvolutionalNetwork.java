@@ -53,7 +53,7 @@ public class ConvolutionalNetwork implements Model {
     this.shape = shape;
     this.maxBatch = maxBatch;
     List<Layer> layers = shape.layers(classes);
-    parameters = layers.get(layers.size() - 1).biases() + classes;
+    parameters = layers.getLast().biases() + classes;
     long units = (long) shape.first().outputs() + shape.second().outputs() + classes;
     HeapFullException.requireArrays(
         units * maxBatch * Float.BYTES,

@@ -112,7 +112,7 @@ public final class AlgorithmKeys {
   private static boolean isOverridden(String key, List<Config> layers) {
     List<String> names = layers.stream().flatMap(layer -> textIn(layer, "name").stream()).toList();
     return names.stream()
-        .filter(name -> !name.equals(names.get(names.size() - 1)))
+        .filter(name -> !name.equals(names.getLast()))
         // Looking up a Python class would run code that the user has just replaced.
         .anyMatch(name -> PythonCode.isNamedBy(name) || declares(name, key));
   }

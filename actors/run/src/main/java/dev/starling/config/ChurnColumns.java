@@ -55,7 +55,7 @@ record ChurnColumns(int time, int learner, int event, double secondsPerUnit) {
               .formatted(String.join(",", header)));
     }
     for (int role = 0; role < COUNT; role++) {
-      places[role] = places[role] < 0 ? unknown.remove(0) : places[role];
+      places[role] = places[role] < 0 ? unknown.removeFirst() : places[role];
     }
     return new ChurnColumns(places[0], places[1], places[2], unitOf(names.get(places[0])));
   }

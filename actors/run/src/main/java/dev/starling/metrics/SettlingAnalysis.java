@@ -65,7 +65,7 @@ public final class SettlingAnalysis {
       }
     }
     boolean isWatched =
-        !after.isEmpty() && after.get(after.size() - 1).seconds() - at >= measuring.windowSeconds();
+        !after.isEmpty() && after.getLast().seconds() - at >= measuring.windowSeconds();
     Double seconds =
         !isWatched || settled == after.size()
             ? null

@@ -54,7 +54,7 @@ public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate) {
    * @param nowUpdates mean updates per learner, which have advanced during the last validation
    */
   public Anneal annealAfter(List<ValidationPoint> curve, long nowUpdates) {
-    long updates = curve.get(curve.size() - 1).updates();
+    long updates = curve.getLast().updates();
     long steps = updates * stepsPerUpdate;
     double windowStart = (1 - WINDOW) * updates;
     double epochs = WINDOW * steps / Math.max(MIN_STEPS, stepsPerEpoch);

@@ -313,7 +313,7 @@ public final class PooledValidation {
   private long scheduledUpdates(int mark) {
     int stepsPerUpdate = run.steps().perUpdate();
     while (markUpdates.size() <= mark) {
-      long last = markUpdates.isEmpty() ? 0 : markUpdates.get(markUpdates.size() - 1);
+      long last = markUpdates.isEmpty() ? 0 : markUpdates.getLast();
       long steps = last * stepsPerUpdate;
       long maxGap = isWarm ? Math.max(FIRST_WARM_STEPS, steps) : Long.MAX_VALUE;
       long gap = Math.max(1, Math.min(maxGap, spacing.gapAfter(steps)) / stepsPerUpdate);

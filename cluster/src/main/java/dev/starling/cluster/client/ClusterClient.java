@@ -143,7 +143,7 @@ public final class ClusterClient implements AutoCloseable {
     own.requireFreePort(node);
     // SLF4J warns if one thread logs while another initializes it, as the caller may after the
     // probe.
-    ILoggerFactory unused = LoggerFactory.getILoggerFactory();
+    ILoggerFactory _ = LoggerFactory.getILoggerFactory();
     // Start in parallel: the probe waits, and an actor system takes a second to load its classes.
     CompletableFuture<ActorSystem<Void>> starting =
         Daemons.supply(
@@ -375,7 +375,7 @@ public final class ClusterClient implements AutoCloseable {
                 RESUBMIT,
                 () -> parts.tell(gates.get(attempts.getAndIncrement() % gates.size()), submit),
                 system.executionContext());
-    CompletableFuture<Void> unused = first.thenRun(repeating::cancel);
+    CompletableFuture<Void> _ = first.thenRun(repeating::cancel);
   }
 
   /** Returns what the reachable nodes store of a run. */

@@ -154,20 +154,19 @@ final class FileServer {
 
   FileMessage answer(FileMessage request) {
     try {
-      if (request instanceof ListFiles list) {
-        return list(list.set());
-      } else if (request instanceof ReadFile read) {
-        return read(read);
-      } else if (request instanceof SurveyCheckpoints survey) {
-        return survey(survey);
-      } else if (request instanceof AttachmentsAt submitter) {
-        submitters.addFirst(submitter);
-        if (submitters.size() > MAX_SUBMITTERS) {
-          submitters.removeLast();
+      return switch (request) {
+        case ListFiles list -> list(list.set());
+        case ReadFile read -> read(read);
+        case SurveyCheckpoints survey -> survey(survey);
+        case AttachmentsAt submitter -> {
+          submitters.addFirst(submitter);
+          if (submitters.size() > MAX_SUBMITTERS) {
+            submitters.removeLast();
+          }
+          yield submitter;
         }
-        return submitter;
-      }
-      return new Declined("the message is not a request");
+        default -> new Declined("the message is not a request");
+      };
     } catch (IllegalArgumentException | UncheckedIOException error) {
       // No data are parsed here, so an error cannot quote them.
       return new Declined(String.valueOf(error.getMessage()));

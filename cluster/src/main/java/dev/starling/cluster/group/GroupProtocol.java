@@ -123,25 +123,20 @@ final class GroupProtocol implements HeartbeatPort {
    */
   void on(GroupMessage message, BiConsumer<String, GroupMessage> out) {
     this.out = out;
-    if (message instanceof Heartbeat heartbeat) {
-      onHeartbeat(heartbeat);
-    } else if (message instanceof Leave leave) {
-      roster.onLeft(leave.address());
-    } else if (message instanceof GetLayout asked) {
-      out.accept(asked.replyTo(), new Layout(self.address(), layout.description()));
-    } else if (message instanceof Layout other) {
-      onLayout(other);
-    } else if (message instanceof GroupActor.Stop) {
-      roster.leave();
-      return;
-    } else if (message instanceof GroupActor.Found found) {
-      roster.onFound(found.addresses());
-    } else if (message instanceof GroupActor.Stranger stranger) {
-      onStranger(stranger);
-    } else if (message == GroupActor.Signal.TICK) {
-      onTick();
-    } else {
-      roster.broadcast();
+    switch (message) {
+      case Heartbeat heartbeat -> onHeartbeat(heartbeat);
+      case Leave leave -> roster.onLeft(leave.address());
+      case GetLayout asked ->
+          out.accept(asked.replyTo(), new Layout(self.address(), layout.description()));
+      case Layout other -> onLayout(other);
+      case GroupActor.Stop _ -> {
+        roster.leave();
+        return;
+      }
+      case GroupActor.Found found -> roster.onFound(found.addresses());
+      case GroupActor.Stranger stranger -> onStranger(stranger);
+      case GroupActor.Signal.TICK -> onTick();
+      default -> roster.broadcast();
     }
     decideOnToken();
     decideOnMisfits();

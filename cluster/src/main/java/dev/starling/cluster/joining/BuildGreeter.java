@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.pattern.Patterns;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
+import dev.starling.platform.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +82,11 @@ public final class BuildGreeter extends AbstractActor {
     List<CompletableFuture<Void>> questions = new ArrayList<>();
     questions.add(ask(system, new HostPort(guess, node.port()), own, timeout, first));
     // Akka drops, with a warning, each question to a host other than the canonical one.
-    Executor later = CompletableFuture.delayedExecutor(NAME_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    Executor later =
+        CompletableFuture.delayedExecutor(
+            NAME_TIMEOUT_MILLIS,
+            TimeUnit.MILLISECONDS,
+            lookup -> Daemons.start("starling-lookup", lookup));
     List<Supplier<String>> aliases = new ArrayList<>(HostNames.beside(node.host()));
     aliases.add(node::host);
     for (Supplier<String> name : aliases) {

@@ -59,28 +59,18 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   }
 
   private Behavior<ReporterMessage> onMessage(ReporterMessage message) {
-    if (message instanceof RunTasks.Task task) {
-      task.action().run();
-    } else if (message instanceof ReporterMessage.Recorded recorded) {
-      host.onRecorded(recorded);
-    } else if (message instanceof ReporterMessage.LinkTraffic traffic) {
-      host.onLinkTraffic(traffic);
-    } else if (message instanceof ReporterMessage.Advanced advanced) {
-      host.onAdvanced(advanced);
-    } else if (message instanceof ReporterMessage.ReadLinks read) {
-      host.onReadLinks(read);
-    } else if (message instanceof ReporterMessage.ReadModel read) {
-      host.onReadModel(read);
-    } else if (message instanceof ReporterMessage.CurvePoint point) {
-      host.onCurvePoint(point);
-    } else if (message instanceof ReporterMessage.ReadStored read) {
-      node.results().answer(read);
-    } else if (message instanceof ReporterMessage.Release release) {
-      node.results().release(release);
-    } else if (message instanceof ReporterMessage.Leave leave) {
-      onLeave(leave);
-    } else {
-      protocol.receive(message);
+    switch (message) {
+      case RunTasks.Task task -> task.action().run();
+      case ReporterMessage.Recorded recorded -> host.onRecorded(recorded);
+      case ReporterMessage.LinkTraffic traffic -> host.onLinkTraffic(traffic);
+      case ReporterMessage.Advanced advanced -> host.onAdvanced(advanced);
+      case ReporterMessage.ReadLinks read -> host.onReadLinks(read);
+      case ReporterMessage.ReadModel read -> host.onReadModel(read);
+      case ReporterMessage.CurvePoint point -> host.onCurvePoint(point);
+      case ReporterMessage.ReadStored read -> node.results().answer(read);
+      case ReporterMessage.Release release -> node.results().release(release);
+      case ReporterMessage.Leave leave -> onLeave(leave);
+      default -> protocol.receive(message);
     }
     return this;
   }

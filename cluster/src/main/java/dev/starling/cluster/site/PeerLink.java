@@ -102,7 +102,7 @@ final class PeerLink implements AutoCloseable {
     try {
       while (!isClosed) {
         connectAndFeed();
-        boolean unused = isClosed || wakeUps.tryAcquire(retryNs(idleNs()), TimeUnit.NANOSECONDS);
+        boolean _ = isClosed || wakeUps.tryAcquire(retryNs(idleNs()), TimeUnit.NANOSECONDS);
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();

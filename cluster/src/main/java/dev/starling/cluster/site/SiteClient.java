@@ -77,7 +77,7 @@ public final class SiteClient implements AutoCloseable {
    * @throws IllegalArgumentException if the question is too large
    */
   public CompletableFuture<Answer> ask(Answer.KnownSite site, Question question) {
-    byte[] unused = SiteCodec.encode(question);
+    byte[] _ = SiteCodec.encode(question);
     boolean isShort =
         question instanceof Question.GetStatus || question instanceof Question.StopRun;
     long seconds = isShort ? SHORT_SECONDS : LONG_SECONDS;

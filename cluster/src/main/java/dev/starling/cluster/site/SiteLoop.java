@@ -70,7 +70,7 @@ final class SiteLoop implements SiteWorker, AutoCloseable {
 
   /** Hands an input to the protocol, or drops it if too many are waiting. */
   void offer(Consumer<SiteProtocol> input) {
-    boolean unused = inputs.offer(input);
+    boolean _ = inputs.offer(input);
   }
 
   /**
@@ -116,7 +116,7 @@ final class SiteLoop implements SiteWorker, AutoCloseable {
         thread.join(CLOSING_MS);
       }
       workers.shutdown();
-      boolean unused = workers.awaitTermination(CLOSING_MS, TimeUnit.MILLISECONDS);
+      boolean _ = workers.awaitTermination(CLOSING_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -91,7 +91,7 @@ record CertificateChain(
       return TlsIdentity.refused(
           AUTHORITY, files.authority(), notValid(outdatedAnchor.get(), now), null);
     }
-    X509Certificate last = chain.get(chain.size() - 1);
+    X509Certificate last = chain.getLast();
     String problem =
         issuer(last, presented)
             .filter(issuer -> !isValid(issuer, now))

@@ -83,7 +83,7 @@ class LanTransportTest {
     ScheduledExecutorService resets = Executors.newSingleThreadScheduledExecutor();
     RunSummary summary;
     try {
-      var unused =
+      var _ =
           resets.scheduleAtFixedRate(
               () -> lan.resetConnections(BLOCKED, 25_571), 0, 2, TimeUnit.SECONDS);
       summary = run.awaitEnd(TIMEOUT_SECONDS);

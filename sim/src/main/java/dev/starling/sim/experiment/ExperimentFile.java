@@ -165,7 +165,7 @@ public final class ExperimentFile {
             || swept.contains(engine.learnersKey())
             || file.optional("ranking") != null
         ? engine.learnersKey()
-        : swept.get(swept.size() - 1);
+        : swept.getLast();
   }
 
   private Optional<SweptFigure> against(List<SweptFigure> figures) {

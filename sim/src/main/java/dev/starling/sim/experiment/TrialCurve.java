@@ -94,7 +94,7 @@ public record TrialCurve(List<Sample> samples) {
 
   /** Returns the position of the last sample, which must exist. */
   public double end(Axis axis) {
-    return samples.get(samples.size() - 1).on(axis);
+    return samples.getLast().on(axis);
   }
 
   /**

@@ -88,10 +88,9 @@ final class StepSizeChoice {
       if (rate > start * MAX_RANGE || rate < start / MAX_RANGE) {
         throw new IllegalArgumentException(
             "trial.step-sizes: found no best learning rate between %s and %s; start from another rate, or check the run: %s"
-                .formatted(
-                    grid.get(0), grid.get(grid.size() - 1), String.join("; ", plan.overrides())));
+                .formatted(grid.get(0), grid.getLast(), String.join("; ", plan.overrides())));
       }
-      String largest = grid.get(grid.size() - 1);
+      String largest = grid.getLast();
       boolean isLargestAsGood = Double.isFinite(lowest) && loss(plan.with(KEY + largest)) == lowest;
       if (isLargestAsGood) {
         grid.add(rounded(Double.parseDouble(largest) * plan.stepSizeFactor()));

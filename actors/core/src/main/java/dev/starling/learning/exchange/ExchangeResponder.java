@@ -225,7 +225,7 @@ final class ExchangeResponder implements AutoCloseable {
     }
     slots.add(
         new Slot(context.parameters, context.model.maxWindow(), context.model.versions().count()));
-    return slots.get(slots.size() - 1);
+    return slots.getLast();
   }
 
   /** One request and its reply. */

@@ -415,7 +415,7 @@ final class FakeMachines implements AutoCloseable {
     private void requireFirstMove(ExchangeFrame frame) {
       List<?> message = key(isPolling, frame);
       List<?> key = List.of(message, generations.getOrDefault(message, 0));
-      BitSet done = moved.computeIfAbsent(key, unused -> new BitSet());
+      BitSet done = moved.computeIfAbsent(key, _ -> new BitSet());
       int end = frame.offset() + frame.length();
       if (areSequencesUnique && !done.get(frame.offset(), end).isEmpty()) {
         throw new AssertionError("learner " + id + " moved twice for " + key + ", seed " + seed);

@@ -39,7 +39,7 @@ class IncomingPushesTest {
     for (int turn = 1; turn <= 100; turn++) {
       Integer source = 1 + random.nextInt(LEARNERS - 1);
       if (!byUse.remove(source) && byUse.size() == slots) {
-        int quietest = byUse.remove(0);
+        int quietest = byUse.removeFirst();
         evicted += next[quietest] > 0 ? 1 : 0;
         next[quietest] = 0;
       }

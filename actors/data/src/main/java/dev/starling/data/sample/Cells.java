@@ -107,7 +107,7 @@ public interface Cells {
         forEachRow(isWanted, (set, row) -> addRow(set, row, wanted[0]++, sink));
       }
 
-      /** A call of a sink for each cell would take several times as long. */
+      // A call of a sink for each cell would take several times as long.
       @Override
       public long[] hashes(IntPredicate isWanted, int count, boolean includesTarget) {
         LongBuffer hashes = LongBuffer.allocate(count);

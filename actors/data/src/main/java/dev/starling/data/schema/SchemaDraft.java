@@ -72,7 +72,7 @@ public record SchemaDraft(AgreedSchema schema, List<String> notes) {
                 .withImputedValue(range.scale().mean()));
       }
     }
-    ColumnValues labels = values.get(values.size() - 1);
+    ColumnValues labels = values.getLast();
     Target agreed = merged.target();
     if (agreed.isNumber()) {
       ranges.put(target, range(labels, minRows, notes));

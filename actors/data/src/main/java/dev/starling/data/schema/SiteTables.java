@@ -169,7 +169,7 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
       MappedTable table, AgreedSchema schema, int minRows, List<String> warnings) {
     List<ColumnValues> values = ColumnValues.read(table, withTarget(schema.data()), false);
     warnings.addAll(SchemaCheck.warnings(schema, table.names(), values, minRows));
-    if (SchemaCheck.hasOtherCase(values.get(values.size() - 1), minRows)) {
+    if (SchemaCheck.hasOtherCase(values.getLast(), minRows)) {
       throw DataException.shared(
           trainFile.toString(),
           "labels differ from the schema's classes in upper and lower case; map them in site.conf");

@@ -345,9 +345,9 @@ public final class MappedTable implements AutoCloseable {
    */
   public List<ColumnSummary> summarize(
       List<FeatureColumn> columns, boolean needsNoTarget, ObjIntConsumer<SampleBlock.Values> sink) {
-    targetPosition(columns.get(columns.size() - 1).name());
+    targetPosition(columns.getLast().name());
     List<ColumnEncoder> encoders = encoders(columns);
-    ColumnEncoder target = encoders.get(encoders.size() - 1);
+    ColumnEncoder target = encoders.getLast();
     List<ColumnSummary> summaries = columns.stream().map(any -> new ColumnSummary()).toList();
     List<CategoryIndex> counted = summaries.stream().map(ColumnSummary::categories).toList();
     CountingLimit limit = new CountingLimit(table.name(), any -> TableSurvey.MAX_COUNTED);

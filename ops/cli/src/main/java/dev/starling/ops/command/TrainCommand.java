@@ -130,7 +130,7 @@ public final class TrainCommand extends TrainingCommand {
       if (client != null) {
         client.close();
       } else if (connecting != null) {
-        CompletableFuture<Void> unused = connecting.thenAccept(ClusterClient::close);
+        CompletableFuture<Void> _ = connecting.thenAccept(ClusterClient::close);
       }
     }
   }
@@ -144,7 +144,7 @@ public final class TrainCommand extends TrainingCommand {
       RunConfig own = options.ownConfig();
       JvmFlags.require();
       // SLF4J warns if one thread logs while another initializes it.
-      ILoggerFactory unused = LoggerFactory.getILoggerFactory();
+      ILoggerFactory _ = LoggerFactory.getILoggerFactory();
       if (standing == null) {
         early = Optional.of(ClusterTrainer.startEarly(own));
       } else if (own.clusterPort() == 0) {
@@ -274,7 +274,7 @@ public final class TrainCommand extends TrainingCommand {
    */
   static boolean wasRefused(CompletableFuture<?> attempt) {
     return attempt
-        .handle((unused, fault) ->
+        .handle((_, fault) ->
             fault != null
                 && fault.getCause() instanceof NodeException failed
                 && failed.getCause() instanceof ConnectException)

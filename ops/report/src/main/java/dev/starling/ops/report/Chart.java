@@ -41,7 +41,7 @@ public final class Chart {
 
   private final XYChart canvas =
       new XYChart(Plot.WIDTH, Plot.HEIGHT) {
-        /** {@link Plot} has painted it. */
+        // {@link Plot} has painted it.
         @Override
         protected void paintBackground(Graphics2D graphics) {}
       };

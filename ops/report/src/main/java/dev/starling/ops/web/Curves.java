@@ -52,7 +52,7 @@ final class Curves {
   }
 
   private List<MetricsRow> points() {
-    if (newest == null || kept.get(kept.size() - 1).equals(newest)) {
+    if (newest == null || kept.getLast().equals(newest)) {
       return kept;
     }
     List<MetricsRow> all = new ArrayList<>(kept);

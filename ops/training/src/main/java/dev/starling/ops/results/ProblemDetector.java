@@ -551,7 +551,7 @@ public final class ProblemDetector {
     if (scored.isEmpty()) {
       return Optional.empty();
     }
-    double last = scored.get(scored.size() - 1).loss().median();
+    double last = scored.getLast().loss().median();
     double best =
         scored.stream()
             .filter(this::isFarBetterThanTrivial)
@@ -592,7 +592,7 @@ public final class ProblemDetector {
     if (scored.size() < 2) {
       return false;
     }
-    MetricsRow last = scored.get(scored.size() - 1);
+    MetricsRow last = scored.getLast();
     if (bestUpdates().filter(best -> best < last.updatesMean() / 2).isPresent()) {
       return false; // The loss was lower still before the second half.
     }
@@ -601,7 +601,7 @@ public final class ProblemDetector {
         earlier.stream()
             .filter(row -> row.updatesMean() >= last.updatesMean() / 2)
             .findFirst()
-            .orElse(earlier.get(earlier.size() - 1));
+            .orElse(earlier.getLast());
     return last.loss().median() < (1 - STILL_FALLING) * before.loss().median();
   }
 

@@ -37,7 +37,7 @@ final class StragglerDiagnosis {
     if (scored.size() < 2 || limit == 0 || limits.areUpdatesShared()) {
       return Optional.empty();
     }
-    MetricsRow last = scored.get(scored.size() - 1);
+    MetricsRow last = scored.getLast();
     // The last row scores the whole validation set and the others a sample, so a rise in the last
     // row alone proves nothing.
     double endLoss = Math.min(last.loss().median(), scored.get(scored.size() - 2).loss().median());

@@ -68,6 +68,6 @@ public record EarlierRun(
 
   /** Returns the time of the last row; -1 if there is none. */
   static double lastSeconds(List<MetricsRow> rows) {
-    return rows.isEmpty() ? -1 : rows.get(rows.size() - 1).seconds();
+    return rows.isEmpty() ? -1 : rows.getLast().seconds();
   }
 }

@@ -77,7 +77,7 @@ public final class StoppedRun {
     List<MetricsRow> rows =
         Files.isRegularFile(directory.metrics()) ? directory.readMetrics() : List.of();
     long kept = found.stream().mapToLong(CheckpointSurvey.Header::updates).sum();
-    double made = rows.isEmpty() ? 0 : rows.get(rows.size() - 1).updatesMean() * first.learners();
+    double made = rows.isEmpty() ? 0 : rows.getLast().updatesMean() * first.learners();
     ResumeSummary resumed =
         new ResumeSummary(
             note.part() + 1,
@@ -113,7 +113,7 @@ public final class StoppedRun {
       IoUtil.delete(directory.resume().toFile(), true);
       IoUtil.delete(saved, true);
       // Fails unless the directory is empty.
-      boolean unused = saved.getParentFile().delete();
+      boolean _ = saved.getParentFile().delete();
     }
   }
 

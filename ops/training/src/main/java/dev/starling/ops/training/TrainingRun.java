@@ -491,7 +491,7 @@ public final class TrainingRun {
 
   /** The curve from the nodes overlaps with the first events of a run in progress. */
   private boolean isNew(MetricsRow row) {
-    return rows.isEmpty() || row.seconds() > rows.get(rows.size() - 1).seconds();
+    return rows.isEmpty() || row.seconds() > rows.getLast().seconds();
   }
 
   /** Unwinds the wait for a run that goes on without this process. */

@@ -39,7 +39,7 @@ public final class BlockStore implements AutoCloseable {
         IntStream.range(0, block.width()).mapToObj(i -> block.column(i).withoutOriginal()).toList();
     ColumnBlock decoded = block.withColumns(columns::get);
     freeHeapBytes -=
-        Long.BYTES * block.rows() + columns.stream().mapToLong(Column::heapBytes).sum();
+        (long) Long.BYTES * block.rows() + columns.stream().mapToLong(Column::heapBytes).sum();
     if (isOpen && freeHeapBytes >= 0) {
       onHeap.add(decoded);
     } else if (isOpen) {

@@ -207,7 +207,7 @@ public final class Column {
 
   /** Estimates the memory of this column, with the headers of its arrays and strings. */
   long heapBytes() {
-    long bytes = 96 + Character.BYTES * codes.length + (Long.BYTES + 4) * values.length;
+    long bytes = 96 + (long) Character.BYTES * codes.length + (Long.BYTES + 4L) * values.length;
     for (int entry = EMPTY + 1; entry < texts.length; entry++) {
       bytes += isText(entry) ? 48 + 2L * texts[entry].length() : 0;
     }

@@ -48,7 +48,7 @@ final class StarlingLanTrainer implements LanTrainer {
   public Cost costToTarget(int seed, boolean hasStraggler, double limitSeconds) {
     ProcessHandle last = cluster.lastNode();
     List<String> until = List.of("--until", "accuracy:" + workload.accuracy());
-    try (Throttle unused = hasStraggler ? Throttle.of(last) : null) {
+    try (Throttle _ = hasStraggler ? Throttle.of(last) : null) {
       Run run = train(seed, limitSeconds, until);
       List<MetricsRow> rows = MetricsCsv.read(run.metrics());
       for (int row = 0; row < rows.size(); row++) {

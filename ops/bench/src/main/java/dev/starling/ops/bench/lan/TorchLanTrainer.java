@@ -48,7 +48,7 @@ final class TorchLanTrainer implements LanTrainer {
                     SCRIPT, LanWorkload.NODES, rank -> arguments(rank, seed, port), lan::prefix)
                 .orElseThrow(() ->
                     new IllegalStateException("PyTorch did not start in the network namespaces"));
-        Throttle unused =
+        Throttle _ =
             hasStraggler
                 ? Throttle.of(ranks.children().get(LanWorkload.NODES - 1).handle())
                 : null) {

@@ -54,7 +54,7 @@ public final class ResultsPage {
       StringBuilder text = new StringBuilder(HEAD);
       for (String name : names) {
         text.append(Files.readString(directory.resolve(name).resolve(ExperimentRun.SECTION)));
-        text.append(name.equals(names.get(names.size() - 1)) ? "" : "\n");
+        text.append(name.equals(names.getLast()) ? "" : "\n");
       }
       return Files.writeString(page, text);
     } catch (IOException e) {

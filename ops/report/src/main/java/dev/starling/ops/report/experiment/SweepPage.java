@@ -71,8 +71,7 @@ final class SweepPage {
     List<List<String>> rows = table.cells().subList(1, table.cells().size());
     return rows.stream()
         .collect(
-            Collectors.groupingBy(
-                row -> row.get(row.size() - 1), LinkedHashMap::new, Collectors.counting()))
+            Collectors.groupingBy(row -> row.getLast(), LinkedHashMap::new, Collectors.counting()))
         .entrySet()
         .stream()
         .map(each -> each.getKey() + " " + each.getValue())
