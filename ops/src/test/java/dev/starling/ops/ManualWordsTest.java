@@ -59,7 +59,7 @@ class ManualWordsTest {
         .results()
         .forEach(option -> options.add(option.group()));
     page.spans().stream()
-        .filter(span -> !span.startsWith("mvn ") && !span.startsWith(".ci/run "))
+        .filter(span -> Stream.of("mvn ", "java ", ".ci/run ").noneMatch(span::startsWith))
         .flatMap(span -> OPTION.matcher(span).results())
         .forEach(option -> assertThat(options).contains(option.group()));
   }

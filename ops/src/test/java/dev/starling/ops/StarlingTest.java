@@ -18,6 +18,7 @@ class StarlingTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '"',
       value = {
         "trian | USAGE | did you mean train?",
         "train --lerners 4 | USAGE | unknown option '--lerners': did you mean --learners?",
