@@ -63,6 +63,8 @@ rem The lanes of train share the cores with C2. With less inlining, C2 does not 
 if "%~1"=="train" set "_flags=%_flags% -XX:InlineSmallCode=500 -XX:FreqInlineSize=80"
 rem Otherwise the loading of classes causes full collections, which stop the lanes.
 set "_flags=%_flags% -XX:MetaspaceSize=128m -XX:YoungGenerationSizeSupplement=0"
+rem Java would generate classes for the reflective calls on options and messages, in the first seconds of a run.
+set "_flags=%_flags% -Djdk.reflect.useNativeAccessorOnly=true"
 
 rem Java fails to start if two garbage collectors are selected. Delayed expansion copes with quotes in the options,
 rem but would remove exclamation marks from the arguments.

@@ -35,7 +35,7 @@ public final class StarlingJvm {
     if (ARCHIVE == null) {
       command.addAll(List.of("-cp", testClassPath()));
     } else {
-      command.addAll(List.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Xlog:cds*=off"));
+      command.addAll(List.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Xlog:cds*=off,aot*=off"));
       // Relocating the archive would take 0.2 s of each start.
       command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
       command.addAll(List.of("-cp", packagedClassPath()));
