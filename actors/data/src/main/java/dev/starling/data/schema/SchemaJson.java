@@ -187,11 +187,11 @@ public final class SchemaJson {
   }
 
   private static AgreedSchema schema(JsonNode tree) {
-    int format = tree.path("format").asInt(FORMAT);
+    double format = tree.path("format").asDouble(FORMAT);
     int newest = tree.has("model") ? MODEL_FORMAT : FORMAT;
     if (format < 1 || format > newest) {
       throw new IllegalArgumentException(
-          "format %d; this version reads formats 1 to %d".formatted(format, newest));
+          "format %s; this version reads formats 1 to %d".formatted(tree.get("format").asString(), newest));
     }
     Check.argument(
         tree.path("features").isArray() && tree.path("target").isObject(),

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.data.DataException;
+import dev.starling.data.table.encoding.Labels;
+import dev.starling.data.text.NumberText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,6 +89,25 @@ class SchemaFileTest {
     assertThatThrownBy(() -> SchemaJson.read(json.replace('\'', '"')))
         .isInstanceOf(DataException.class)
         .hasMessageContaining(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0", "3", "1000000000000"})
+  void shouldRefuseAFormatThatItDoesNotKnow(String format) {
+    assertThatThrownBy(() -> SchemaJson.read("{\"format\":" + format + "}"))
+        .hasMessageContaining("format " + format + "; this version reads formats 1 to 2");
+  }
+
+  /** The name is what BigDecimal.valueOf gives for this label on JDK 17.0.15. */
+  @Test
+  void shouldFindALargeClassUnderTheNameThatJava17GaveIt() {
+    String json =
+        "{'features':[{'name':'a','range':[0,1]}],'target':{'name':'y','classes':['1','892195417222054530']}}";
+    Target target = SchemaJson.read(json.replace('\'', '"')).data().target();
+    Labels labels = Labels.known("f", "y", target, new NumberText(false));
+
+    assertThat(labels.of("892195417222054531", 2)).isEqualTo(1);
+    assertThatThrownBy(() -> labels.of("892195417222055531", 3)).isInstanceOf(DataException.class);
   }
 
   @Test

@@ -16,6 +16,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.json.JsonFactory;
@@ -34,6 +35,7 @@ record JsonLines(List<String> names, String nanCell) implements RowSyntax {
   /** Python's json module writes NaN, although JSON has no such number. */
   static final JsonFactory JSON =
       JsonFactory.builder()
+          .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(1_000).build())
           .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .build();
@@ -123,7 +125,7 @@ record JsonLines(List<String> names, String nanCell) implements RowSyntax {
     }
   }
 
-  /** Adds the scalars within the current object or array. Jackson limits the depth to 500. */
+  /** Adds the scalars within the current object or array. Jackson limits the depth to 1,000. */
   private void flatten(
       String name, long line, JsonParser parser, String prefix, Map<String, String> cells) {
     for (int index = 0; !parser.nextValue().isStructEnd(); index++) {
