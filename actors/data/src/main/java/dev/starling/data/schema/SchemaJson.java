@@ -191,7 +191,8 @@ public final class SchemaJson {
     int newest = tree.has("model") ? MODEL_FORMAT : FORMAT;
     if (format < 1 || format > newest) {
       throw new IllegalArgumentException(
-          "format %s; this version reads formats 1 to %d".formatted(tree.get("format").asString(), newest));
+          "format %s; this version reads formats 1 to %d"
+              .formatted(tree.get("format").asString(), newest));
     }
     Check.argument(
         tree.path("features").isArray() && tree.path("target").isObject(),

@@ -8,10 +8,10 @@ import dev.starling.data.table.format.ColumnNames;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.Spelling;
 import java.math.BigDecimal;
-import org.apache.commons.lang3.math.NumberUtils;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntToLongFunction;
+import org.apache.commons.lang3.math.NumberUtils;
 
 /**
  * Label encoder: parses cells of the target column into class indices or regression targets.
@@ -105,7 +105,9 @@ public record Labels(
             ? Spelling.indicesOf(classes).getOrDefault(Spelling.of(text, value, false), -1)
             : index;
     // A model that was trained on Java 17 has other last digits in the name of so large a number.
-    if (index < 0 && Math.abs(value) >= 0x1p53 && classes.stream().allMatch(NumberUtils::isParsable)) {
+    if (index < 0
+        && Math.abs(value) >= 0x1p53
+        && classes.stream().allMatch(NumberUtils::isParsable)) {
       index = classes.stream().map(Double::valueOf).toList().indexOf(value);
     }
     if (index < 0) {
