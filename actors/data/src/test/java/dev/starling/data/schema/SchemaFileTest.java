@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.data.DataException;
+import dev.starling.data.Target;
 import dev.starling.data.table.encoding.Labels;
 import dev.starling.data.text.NumberText;
 import java.io.IOException;
