@@ -7,7 +7,7 @@ import org.agrona.UnsafeApi;
  * A part of a {@link ParameterVector}, for element-wise loops that work on it in place. A flyweight
  * like {@link ParameterView}, but writable. Used by one thread at a time.
  *
- * <p>Java 17 vectorizes a loop over off-heap memory only in this form, with a short body:
+ * <p>C2 vectorizes a loop over off-heap memory in this form, with a short body:
  *
  * <pre>
  * {@code for (int i = 0, n = window.length(); i < n; i++) window.set(i, window.get(i) * array[i]);}

@@ -85,7 +85,7 @@ enum Activation {
 
     @Override
     void apply(FloatWindow values, float[] biases, float[] memo) {
-      // Java 17 vectorizes only short loop bodies.
+      // Short loop bodies, which C2 vectorizes.
       for (int i = 0, n = values.length(); i < n; i++) {
         float x = values.get(i) + biases[i];
         memo[i] = x / (float) Math.sqrt(x * x + 3);

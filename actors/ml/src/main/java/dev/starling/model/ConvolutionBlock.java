@@ -52,7 +52,7 @@ final class ConvolutionBlock implements AutoCloseable {
   /** For each output of the batch, the corner that has the pool's maximum. */
   private final byte[] winners;
 
-  /** The rows of F, by map and then by corner. Java 17 vectorizes loops only over whole arrays. */
+  /** The rows of F, by map and then by corner. C2 vectorizes loops over whole arrays. */
   private final float[][] filters;
 
   private final float[][] filterGradients;
