@@ -70,13 +70,15 @@ final class ColumnDecoder {
     int done = 0;
     while (first < rows) {
       int count = advance(Math.min(rows - first, ranks.length));
-      int values = readRanks(ranks, count);
+      page.levels().accept(ranks, count);
+      boolean isWhole = wanted.length == rows && page.ids() != null && !hasNulls(ranks, count);
+      int values = isWhole ? count : toRanks(ranks, count);
       int taken = wanted.length == rows ? count : gather(ranks, first, count, wanted, done);
       if (page.ids() == null) {
         addValues(ranks, taken, values, column);
       } else {
         page.ids().read(ids, values);
-        addIds(ranks, taken, ids, entryOfId, column);
+        addIds(isWhole ? ids : toIds(ranks, taken, ids), taken, entryOfId, column);
       }
       first += count;
       done += taken;
@@ -97,9 +99,20 @@ final class ColumnDecoder {
     return count;
   }
 
-  /** Writes each row's index among the values, or −1 for null, and returns the number of values. */
-  private int readRanks(int[] ranks, int rows) {
-    page.levels().accept(ranks, rows);
+  private boolean hasNulls(int[] levels, int rows) {
+    int present = descriptor.getMaxDefinitionLevel();
+    int differing = 0;
+    for (int row = 0; row < rows; row++) {
+      differing |= levels[row] ^ present;
+    }
+    return differing != 0;
+  }
+
+  /**
+   * Replaces each row's level by its index among the values, or by −1 for null, and returns the
+   * number of values.
+   */
+  private int toRanks(int[] ranks, int rows) {
     int present = descriptor.getMaxDefinitionLevel();
     int values = 0;
     for (int row = 0; row < rows; row++) {
@@ -120,17 +133,34 @@ final class ColumnDecoder {
     return next - done;
   }
 
-  private void addIds(int[] ranks, int rows, int[] ids, char[] entryOfId, ColumnBuilder column) {
-    DictionaryValue value = new DictionaryValue();
+  /** Replaces each rank by its id in the dictionary, or by −1 for null. */
+  private static int[] toIds(int[] ranks, int rows, int[] ids) {
     for (int row = 0; row < rows; row++) {
-      int id = ranks[row] < 0 ? -1 : ids[ranks[row]];
-      if (id >= 0 && entryOfId[id] == Column.EMPTY) {
-        value.id = id;
-        entryOfId[id] = (char) cells.entry().applyAsInt(value, column);
-      }
-      ranks[row] = id < 0 ? Column.EMPTY : entryOfId[id];
+      ranks[row] = ranks[row] < 0 ? -1 : ids[ranks[row]];
     }
-    column.add(ranks, rows);
+    return ranks;
+  }
+
+  private void addIds(int[] ids, int rows, char[] entryOfId, ColumnBuilder column) {
+    DictionaryValue value = new DictionaryValue();
+    int row = toKnownEntries(ids, 0, rows, entryOfId);
+    for (; row < rows; row = toKnownEntries(ids, row + 1, rows, entryOfId)) {
+      value.id = ids[row];
+      ids[row] = cells.entry().applyAsInt(value, column);
+      entryOfId[value.id] = (char) ids[row];
+    }
+    column.add(ids, rows);
+  }
+
+  /** Replaces ids by their entries up to the first that has none yet, and returns its row. */
+  private static int toKnownEntries(int[] ids, int from, int to, char[] entryOfId) {
+    for (int row = from; row < to; row++) {
+      if (ids[row] >= 0 && entryOfId[ids[row]] == Column.EMPTY) {
+        return row;
+      }
+      ids[row] = ids[row] < 0 ? Column.EMPTY : entryOfId[ids[row]];
+    }
+    return to;
   }
 
   private void addValues(int[] ranks, int rows, int values, ColumnBuilder column) {

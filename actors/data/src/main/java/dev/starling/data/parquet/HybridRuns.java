@@ -1,5 +1,11 @@
 package dev.starling.data.parquet;
 
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Objects;
 
@@ -10,23 +16,26 @@ import java.util.Objects;
  * by one thread.
  */
 final class HybridRuns {
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+  /** Padded, so that a word can be read at each byte. */
   private final byte[] bytes;
+
   private final int width;
-  private int position;
+  private long positionBits;
   private long leftInRun;
   private boolean isPacked;
-
-  /** The repeated value, or the {@link #buffered} bits that have been read but not used. */
-  private long bits;
-
-  private int buffered;
+  private int repeated;
 
   /**
    * @param width bits per value
+   * @param page is consumed as far as it is available
    */
-  HybridRuns(int width, byte[] bytes) {
+  HybridRuns(int width, InputStream page) throws IOException {
     this.width = Objects.checkIndex(width, Integer.SIZE + 1);
-    this.bytes = bytes;
+    bytes = new byte[page.available() + Long.BYTES];
+    new DataInputStream(page).readFully(bytes, 0, bytes.length - Long.BYTES);
   }
 
   /** Writes the next {@code count} values to the start of {@code values}. */
@@ -40,14 +49,16 @@ final class HybridRuns {
       if (isPacked) {
         unpack(values, from, to);
       } else {
-        Arrays.fill(values, from, to, (int) bits);
+        Arrays.fill(values, from, to, repeated);
       }
       leftInRun -= to - from;
       from = to;
     }
+    Objects.checkFromToIndex(0, positionBits, 8L * (bytes.length - Long.BYTES));
   }
 
   private void startRun() {
+    int position = (int) (positionBits / Byte.SIZE);
     int header = 0;
     int shift = 0;
     do {
@@ -56,28 +67,19 @@ final class HybridRuns {
     } while (bytes[position++] < 0);
     isPacked = (header & 1) == 1;
     leftInRun = (header >>> 1) * (isPacked ? 8L : 1L);
-    bits = 0;
+    repeated = 0;
     for (int bit = 0; !isPacked && bit < width; bit += Byte.SIZE) {
-      bits |= (bytes[position++] & 0xFFL) << bit;
+      repeated |= (bytes[position++] & 0xFF) << bit;
     }
+    positionBits = (long) Byte.SIZE * position;
   }
 
   private void unpack(int[] values, int from, int to) {
     long mask = (1L << width) - 1;
-    long word = bits;
-    int held = buffered;
-    int at = position;
-    for (int i = from; i < to; i++) {
-      while (held < width) {
-        word |= (bytes[at++] & 0xFFL) << held;
-        held += Byte.SIZE;
-      }
-      values[i] = (int) (word & mask);
-      word >>>= width;
-      held -= width;
+    long bit = positionBits;
+    for (int i = from; i < to; i++, bit += width) {
+      values[i] = (int) (((long) WORDS.get(bytes, (int) (bit >>> 3)) >>> (bit & 7)) & mask);
     }
-    bits = word;
-    buffered = held;
-    position = at;
+    positionBits = bit;
   }
 }

@@ -5,6 +5,7 @@ import io.airlift.compress.lz4.Lz4Decompressor;
 import io.airlift.compress.snappy.SnappyDecompressor;
 import io.airlift.compress.zstd.ZstdDecompressor;
 import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -37,7 +38,9 @@ final class PageCodecs implements CompressionCodecFactory {
           return page;
         }
         byte[] plain = new byte[bytes];
-        if (bytes > 0 && expand(codec, PageValues.rest(page.toInputStream()), plain) != bytes) {
+        byte[] packed = new byte[Math.toIntExact(page.size())];
+        new DataInputStream(page.toInputStream()).readFully(packed);
+        if (bytes > 0 && expand(codec, packed, plain) != bytes) {
           throw new IOException("a page is shorter than its header states");
         }
         return BytesInput.from(plain);

@@ -1,6 +1,5 @@
 package dev.starling.data.parquet;
 
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.function.ObjIntConsumer;
@@ -38,7 +37,7 @@ record PageValues(ObjIntConsumer<int[]> levels, HybridRuns ids, ValuesReader val
       levels =
           width == 0
               ? PageValues::zeros
-              : new HybridRuns(width, rest(second.getDefinitionLevels().toInputStream()))::read;
+              : new HybridRuns(width, second.getDefinitionLevels().toInputStream())::read;
       in = second.getData().toInputStream();
       encoding = second.getDataEncoding();
     } else {
@@ -49,8 +48,7 @@ record PageValues(ObjIntConsumer<int[]> levels, HybridRuns ids, ValuesReader val
     }
     if (encoding.usesDictionary()) {
       // A page of nulls may lack even the width.
-      return new PageValues(
-          levels, new HybridRuns(in.available() == 0 ? 0 : in.read(), rest(in)), null);
+      return new PageValues(levels, new HybridRuns(in.available() == 0 ? 0 : in.read(), in), null);
     }
     ValuesReader values = encoding.getValuesReader(column, ValuesType.VALUES);
     values.initFromPage(page.getValueCount(), in);
@@ -67,7 +65,7 @@ record PageValues(ObjIntConsumer<int[]> levels, HybridRuns ids, ValuesReader val
       ColumnDescriptor column, DataPageV1 page, int width, ByteBufferInputStream in)
       throws IOException {
     if (page.getDlEncoding() == Encoding.RLE) {
-      return new HybridRuns(width, rest(in.sliceStream(BytesUtils.readIntLittleEndian(in))))::read;
+      return new HybridRuns(width, in.sliceStream(BytesUtils.readIntLittleEndian(in)))::read;
     }
     ValuesReader reader = page.getDlEncoding().getValuesReader(column, ValuesType.DEFINITION_LEVEL);
     reader.initFromPage(page.getValueCount(), in);
@@ -77,11 +75,5 @@ record PageValues(ObjIntConsumer<int[]> levels, HybridRuns ids, ValuesReader val
 
   private static void zeros(int[] levels, int count) {
     Arrays.fill(levels, 0, count, 0);
-  }
-
-  static byte[] rest(ByteBufferInputStream in) throws IOException {
-    byte[] bytes = new byte[in.available()];
-    new DataInputStream(in).readFully(bytes);
-    return bytes;
   }
 }

@@ -11,6 +11,8 @@ import dev.starling.data.text.Compression;
 import dev.starling.data.text.DataFile;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +44,7 @@ import org.apache.parquet.hadoop.metadata.BlockMetaData;
 import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.hadoop.metadata.ColumnPath;
 import org.apache.parquet.hadoop.metadata.FileMetaData;
+import org.apache.parquet.hadoop.metadata.ParquetMetadata;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.IntervalLogicalTypeAnnotation;
@@ -78,6 +81,7 @@ public final class ParquetFile {
   /**
    * @param filled the columns that are not known to have only nulls
    * @param longTimes the TIME columns with values that are no times of day
+   * @param parsed is weak, since the footers of a folder's files may not fit the heap
    */
   private record Footer(
       List<ColumnDescriptor> columns,
@@ -85,7 +89,8 @@ public final class ParquetFile {
       Set<String> longTimes,
       Map<String, List<ColumnDescriptor>> vectors,
       WriterMetadata writer,
-      long[] rowsOfGroups) {}
+      long[] rowsOfGroups,
+      Reference<ParquetMetadata> parsed) {}
 
   private interface Decoding<T> {
     T run() throws IOException;
@@ -137,7 +142,7 @@ public final class ParquetFile {
 
   private Footer readFooter() {
     ParquetLimits.requireFooter(name, input);
-    try (ParquetFileReader reader = open()) {
+    try (ParquetFileReader reader = open(null)) {
       FileMetaData file = reader.getFileMetaData();
       Set<String> filled = new HashSet<>();
       Set<String> longTimes = new HashSet<>();
@@ -169,7 +174,8 @@ public final class ParquetFile {
           longTimes,
           VectorDecoder.find(schema),
           new WriterMetadata(file.getKeyValueMetaData(), schema),
-          reader.getRowGroups().stream().mapToLong(BlockMetaData::getRowCount).toArray());
+          reader.getRowGroups().stream().mapToLong(BlockMetaData::getRowCount).toArray(),
+          new WeakReference<>(reader.getFooter()));
     } catch (IOException error) {
       throw damaged(error);
     }
@@ -226,14 +232,19 @@ public final class ParquetFile {
     }
   }
 
-  private ParquetFileReader open() {
+  /**
+   * @param parsed null to read the footer
+   */
+  private ParquetFileReader open(ParquetMetadata parsed) {
+    ParquetReadOptions options =
+        ParquetReadOptions.builder(new PlainParquetConfiguration())
+            .withCodecFactory(new PageCodecs())
+            .usePageChecksumVerification(true)
+            .build();
     return decode(() ->
-        ParquetFileReader.open(
-            input,
-            ParquetReadOptions.builder(new PlainParquetConfiguration())
-                .withCodecFactory(new PageCodecs())
-                .usePageChecksumVerification(true)
-                .build()));
+        parsed == null
+            ? ParquetFileReader.open(input, options)
+            : ParquetFileReader.open(input, parsed, options, input.newStream()));
   }
 
   private static String nameOf(ColumnDescriptor column) {
@@ -309,7 +320,7 @@ public final class ParquetFile {
   public List<Integer> lengthsOf(String vector) {
     List<Integer> found = new ArrayList<>();
     return decode(() -> {
-      try (ParquetFileReader reader = open()) {
+      try (ParquetFileReader reader = open(footer.parsed.get())) {
         reader.setRequestedSchema(footer.vectors.get(vector));
         for (int group = 0; group < rowGroups() && found.size() < PROBED_ROWS; group++) {
           if (footer.rowsOfGroups[group] > 0) {
@@ -388,7 +399,7 @@ public final class ParquetFile {
     List<ColumnDescriptor> requested =
         Stream.concat(Arrays.stream(used).mapToObj(columns::get), leavesOf(vectors).stream())
             .toList();
-    try (ParquetFileReader reader = open()) {
+    try (ParquetFileReader reader = open(footer.parsed.get())) {
       reader.setRequestedSchema(requested);
       for (int group :
           IntStream.range(selection.fromSlice(), selection.toSlice())

@@ -11,6 +11,9 @@ import java.util.BitSet;
 
 /** Scales blocks of samples, and stores them row by row in a {@link RowLayout}. Immutable. */
 public final class CompactRows {
+  /** The cache lines that one column writes stay in the first-level cache for the next columns. */
+  private static final int TILE_ROWS = 256;
+
   private final DataSchema schema;
   private final RowLayout layout;
 
@@ -46,14 +49,21 @@ public final class CompactRows {
 
   /** Writes each scaled row into its own array, from its offset on, and returns the arrays. */
   public float[][] store(SampleBlock block, float[][] arrays, int[] offsets) {
+    float[][] entries = new float[layout.values()][];
+    char[][] codes = new char[entries.length][];
     int value = 0;
     for (int index = 0; index < schema.columns().size(); index++) {
       FeatureColumn column = schema.columns().get(index);
       SampleBlock.Values values = block.column(index);
       int count = layout.isOneHot(value) ? 1 : column.features();
       for (int feature = 0; feature < count; feature++, value++) {
-        float[] entries = encode(column, values.entries(), feature, value);
-        scatter(entries, values.codes(), arrays, offsets, value);
+        entries[value] = encode(column, values.entries(), feature, value);
+        codes[value] = values.codes();
+      }
+    }
+    for (int from = 0; from < block.rows(); from += TILE_ROWS) {
+      for (value = 0; value < entries.length; value++) {
+        scatter(entries[value], codes[value], from, arrays, offsets, value);
       }
     }
     return arrays;
@@ -82,8 +92,8 @@ public final class CompactRows {
   }
 
   private static void scatter(
-      float[] entries, char[] codes, float[][] arrays, int[] offsets, int value) {
-    for (int row = 0; row < codes.length; row++) {
+      float[] entries, char[] codes, int from, float[][] arrays, int[] offsets, int value) {
+    for (int row = from, to = Math.min(codes.length, from + TILE_ROWS); row < to; row++) {
       arrays[row][offsets[row] + value] = entries[codes[row]];
     }
   }

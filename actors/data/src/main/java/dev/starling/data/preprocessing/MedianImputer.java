@@ -7,10 +7,8 @@ import dev.starling.data.Scale;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import org.apache.commons.math3.util.KthSelector;
 
 /** Imputes missing values in numeric columns with the column's median. */
 public final class MedianImputer {
@@ -62,12 +60,10 @@ public final class MedianImputer {
     if (count == 0) {
       return 0;
     }
-    // Selection leaves the smaller values before the one that it finds.
-    double[] present = count == values.length ? values : Arrays.copyOf(values, count);
-    float upper = (float) new KthSelector().select(present, null, count / 2);
-    double lower = present[(count - 1) / 2];
+    float upper = (float) Quickselect.select(values, count, count / 2);
+    double lower = values[(count - 1) / 2];
     for (int i = 0; i < count / 2; i++) {
-      lower = present[i] > lower ? present[i] : lower;
+      lower = values[i] > lower ? values[i] : lower;
     }
     return ((float) lower + upper) / 2;
   }

@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.commons.math3.stat.regression.SimpleRegression;
-import org.apache.commons.math3.util.KthSelector;
 
 /**
  * Finds the numeric columns whose standard deviation is set by outliers or a heavy tail, so that
@@ -136,9 +135,7 @@ public final class RobustScaling {
       kept[count] = value;
       count += value >= least ? 1 : 0;
     }
-    return count == 0
-        ? Double.NaN
-        : new KthSelector().select(Arrays.copyOf(kept, count), null, count / 2);
+    return count == 0 ? Double.NaN : Quickselect.select(kept, count, count / 2);
   }
 
   /** The statistics of one feature with and without its transform. */

@@ -26,7 +26,7 @@ class HybridRunsTest {
                   : (int) random.nextLong(1L << width);
           encoder.writeInt(values[i]);
         }
-        HybridRuns runs = new HybridRuns(width, encoder.toBytes().toInputStream().readAllBytes());
+        HybridRuns runs = new HybridRuns(width, encoder.toBytes().toInputStream());
         int from = 0;
         while (from < values.length) {
           int[] read = new int[Math.min(values.length - from, random.nextInt(100))];

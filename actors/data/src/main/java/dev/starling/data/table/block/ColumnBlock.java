@@ -42,7 +42,7 @@ public record ColumnBlock(
   private static final int WIDE_ROWS = 2048;
 
   /** So many repeated cells take no more memory than a distinct one. */
-  private static final int REPEATS = 4;
+  private static final int REPEATS = 16;
 
   /** Codes have 16 bits. */
   private static final int MAX_ROWS = 1 << 15;
@@ -66,7 +66,8 @@ public record ColumnBlock(
    */
   public static int maxRows(int width, long entries) {
     int rows = maxRows(width);
-    return REPEATS * entries <= (long) rows * width ? Math.min(MAX_ROWS, REPEATS * rows) : rows;
+    int repeats = Math.clamp((long) rows * width / Math.max(1, entries), 1, REPEATS);
+    return Math.min(MAX_ROWS, repeats * rows);
   }
 
   /** Returns how many blocks may be decoded in advance; none if a few rows fill a block. */

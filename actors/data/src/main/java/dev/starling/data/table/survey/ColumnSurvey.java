@@ -100,25 +100,31 @@ public final class ColumnSurvey {
   }
 
   private void addEntries(Column column, int firstRow, long[] lines, byte[] isTraining) {
-    int[] all = new int[column.entries()];
-    int[] inTraining = new int[all.length];
-    long[] firstLines = new long[all.length];
-    char[] codes = column.codes();
-    for (int row = codes.length - 1; row >= firstRow; row--) {
-      all[codes[row]]++;
-      inTraining[codes[row]] += isTraining[row];
-      firstLines[codes[row]] = lines[row];
+    long[] counts = countsOf(column, firstRow, isTraining);
+    // No line is reported unless the entries are counted, since a first text depends on the order.
+    long[] firstLines = new long[counts.length];
+    for (int row = isCounted() ? lines.length - 1 : -1; row >= firstRow; row--) {
+      firstLines[column.codes()[row]] = lines[row];
     }
-    for (int entry = 0; entry < all.length; entry++) {
-      Kind kind = all[entry] == 0 ? Kind.MISSING : inspect(column, entry, firstLines[entry]);
-      count(kind, all[entry], inTraining[entry]);
+    for (int entry = 0; entry < counts.length; entry++) {
+      int all = (int) (counts[entry] >>> Integer.SIZE);
+      Kind kind = all == 0 ? Kind.MISSING : inspect(column, entry, firstLines[entry]);
+      count(kind, all, (int) counts[entry]);
       if (kind != Kind.MISSING) {
-        texts.increase(
-            isCounted() ? indexOf(column.text(entry), kind, firstLines[entry]) : -1,
-            all[entry],
-            inTraining[entry]);
+        int index = isCounted() ? indexOf(column.text(entry), kind, firstLines[entry]) : -1;
+        texts.increase(index, all, (int) counts[entry]);
       }
     }
+  }
+
+  /** Returns the rows of each entry in the upper 32 bits, and its training rows in the lower. */
+  private static long[] countsOf(Column column, int firstRow, byte[] isTraining) {
+    long[] counts = new long[column.entries()];
+    char[] codes = column.codes();
+    for (int row = firstRow; row < codes.length; row++) {
+      counts[codes[row]] += (1L << Integer.SIZE) + isTraining[row];
+    }
+    return counts;
   }
 
   /** Adds rows one by one while their order matters, and returns their number. */
