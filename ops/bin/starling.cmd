@@ -33,6 +33,8 @@ set "_flags=%_flags% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory
 rem With the default thresholds, the C2 compiler competes with the lanes, for code that hardly matters.
 set "_flags=%_flags% -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000"
 set "_flags=%_flags% -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000"
+rem Each pass over a table is another loop, which would be interpreted for its first 60,000 cells.
+set "_flags=%_flags% -XX:Tier3BackEdgeThreshold=8000"
 rem C2 would inline a lane's whole duty cycle into one method, and compile all of it again whenever a new branch is taken.
 set "_flags=%_flags% -XX:CompileCommand=quiet"
 set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.cluster.lane.DutyCycle::*"
@@ -41,13 +43,14 @@ set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.learning.exchang
 set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.data.table.block.ValueType::text"
 set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.data.table.survey.ColumnSurvey::indexOf"
 set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.data.table.survey.TimeColumnGuess::add"
+set "_flags=%_flags% -XX:CompileCommand=dontinline,org.agrona.collections.Object2IntHashMap::rehash"
 rem The loops over a model are vectorized only by C2. They work in short blocks, and would pass its thresholds late.
 set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,dev.starling.params.AdamKernel::*,0.02"
 set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,dev.starling.params.FloatWindow::*,0.02"
 set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,dev.starling.model.Activation*::*,0.02"
 set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.CounterMode::*,0.005"
 set "_flags=%_flags% -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.GHASH::*,0.005"
-rem These libraries serve the start and the plots, which are over before the code of C2 would pay off.
+rem These libraries serve the start, the footers of Parquet and the plots, which are over before the code of C2 would pay off.
 set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,jdk.internal.classfile.*::*,1"
 set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,jdk.internal.loader.*::*,1"
 set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,java.util.jar.*::*,1"
@@ -57,6 +60,8 @@ set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,sun.java2d.*::*,1"
 set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,java.awt.*::*,1"
 set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,java.text.*::*,1"
 set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,org.apache.batik.*::*,1"
+set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,shaded.parquet.*::*,1"
+set "_flags=%_flags% -XX:CompileCommand=MaxNodeLimit,org.apache.parquet.format.*::*,1"
 rem A start compiles thousands of methods with C1. Inlining and profiling them takes longer than they run.
 set "_flags=%_flags% -XX:C1MaxInlineSize=8 -XX:Tier0ProfilingStartPercentage=5000 -XX:TypeProfileLevel=0"
 rem The lanes of train share the cores with C2. With less inlining, C2 does not compile the same code into many callers.

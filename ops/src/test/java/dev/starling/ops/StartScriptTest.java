@@ -40,7 +40,7 @@ class StartScriptTest {
   }
 
   @Test
-  void shouldRaiseTheCompilersThresholdsAsOnWindowsAndLetTheUserOverrideThem() throws Exception {
+  void shouldSetTheCompilersThresholdsAsOnWindowsAndLetTheUserOverrideThem() throws Exception {
     List<String> thresholds =
         Pattern.compile("-XX:Tier[34]\\w+=\\d+")
             .matcher(Files.readString(Path.of("bin", "starling.cmd")))
@@ -49,7 +49,7 @@ class StartScriptTest {
             .toList();
     String own = "-XX:Tier4BackEdgeThreshold=7";
 
-    assertThat(thresholds).hasSize(4);
+    assertThat(thresholds).hasSize(5);
     assertThat(start(Map.of("STARLING_JAVA_OPTS", own), "node"))
         .containsSubsequence(String.join(" ", thresholds), own);
   }

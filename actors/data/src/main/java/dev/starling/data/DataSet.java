@@ -362,11 +362,19 @@ public final class DataSet {
   }
 
   private void requireFinite(float[] values) {
-    for (int i = 0; i < values.length; i++) {
-      if (!Float.isFinite(values[i])) {
-        throw notFinite(values[i], i / layout.values(), layout.firstFeature(i % layout.values()));
-      }
+    int i = nextNotFinite(values, 0);
+    if (i < values.length) {
+      throw notFinite(values[i], i / layout.values(), layout.firstFeature(i % layout.values()));
     }
+  }
+
+  /** Returns the first index of NaN or an infinity from {@code from} on, or else the length. */
+  public static int nextNotFinite(float[] values, int from) {
+    int i = from;
+    while (i < values.length && Float.isFinite(values[i])) {
+      i++;
+    }
+    return i;
   }
 
   private void requireFinite(SparseRows rows) {

@@ -1,6 +1,7 @@
 package dev.starling.data.preprocessing;
 
 import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.RowLayout;
 import dev.starling.data.Scale;
@@ -18,6 +19,9 @@ public final class MedianImputer {
   /** Allowed rounding error of a median, in standard deviations. */
   private static final double MEDIAN_TOLERANCE = 1e-6;
 
+  /** The values of a row that share a cache line. */
+  private static final int ADJACENT_VALUES = 16;
+
   private MedianImputer() {}
 
   /**
@@ -28,35 +32,49 @@ public final class MedianImputer {
   public static DataSchema fit(DataSchema schema, List<float[]> sets) {
     RowLayout layout = RowLayout.compact(schema);
     List<FeatureColumn> columns = new ArrayList<>();
-    int width = layout.values();
-    int stride = 1 + sets.stream().mapToInt(set -> set.length / width).sum() / MEDIAN_ROWS;
-    double[] sample =
-        new double[sets.stream().mapToInt(set -> (set.length / width + stride - 1) / stride).sum()];
+    float[] medians = medians(sets, layout.values());
     int at = 0;
     for (FeatureColumn column : schema.columns()) {
       double median =
           column.isCategorical()
               ? 0
-              : unscaleAndRound(
-                  column.scales().get(0), median(sets, layout.valueOf(at), width, stride, sample));
+              : unscaleAndRound(column.scales().get(0), medians[layout.valueOf(at)]);
       columns.add(column.withImputedValue(median));
       at += column.features();
     }
     return new DataSchema(columns, schema.target(), schema.units(), schema.mapping());
   }
 
-  /** Overwrites {@code values}, which has one element for each sampled row. */
-  private static float median(
-      List<float[]> sets, int position, int width, int stride, double[] values) {
-    int count = 0;
-    for (float[] set : sets) {
-      for (int row = 0; row < set.length / width; row += stride) {
-        float value = set[row * width + position];
-        if (!Float.isNaN(value)) {
-          values[count++] = value;
+  /** Returns the median of each stored value. */
+  private static float[] medians(List<float[]> sets, int width) {
+    int rows = sets.stream().mapToInt(set -> set.length / width).sum();
+    int stride = 1 + rows / MEDIAN_ROWS;
+    double[][] samples = new double[Math.min(width, ADJACENT_VALUES)][rows / stride + sets.size()];
+    float[] medians = new float[width];
+    for (int first = 0; first < width; first += samples.length) {
+      int[] counts = new int[Math.min(samples.length, width - first)];
+      for (float[] set : sets) {
+        for (int row = 0; row < set.length / width; row += stride) {
+          addPresent(set, row * width + first, samples, counts);
         }
       }
+      for (int i = 0; i < counts.length; i++) {
+        medians[first + i] = median(samples[i], counts[i]);
+      }
     }
+    return medians;
+  }
+
+  private static void addPresent(float[] set, int from, double[][] samples, int[] counts) {
+    for (int i = 0; i < counts.length; i++) {
+      if (!Float.isNaN(set[from + i])) {
+        samples[i][counts[i]++] = set[from + i];
+      }
+    }
+  }
+
+  /** Reorders the first {@code count} values. */
+  private static float median(double[] values, int count) {
     if (count == 0) {
       return 0;
     }
@@ -99,7 +117,7 @@ public final class MedianImputer {
       at += column.features();
     }
     BitSet missing = new BitSet();
-    for (int i = 0; i < stored.length; i++) {
+    for (int i = 0; (i = DataSet.nextNotFinite(stored, i)) < stored.length; i++) {
       if (Float.isNaN(stored[i])) {
         stored[i] = imputedValues[i % imputedValues.length];
         missing.set(i);

@@ -13,7 +13,7 @@ import java.util.List;
  */
 public final class Moments {
   /** So many columns keep a core busy in {@link #add(List, SampleBlock.Values[], int[])}. */
-  public static final int INTERLEAVED = 4;
+  public static final int INTERLEAVED = 16;
 
   /** A deviation below this fraction of the mean's magnitude is rounding noise. */
   private static final double ROUNDING = 1e-13;
