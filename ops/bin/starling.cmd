@@ -31,10 +31,9 @@ set "_flags=%_flags% -Dorg.bytedeco.javacpp.maxphysicalbytes=0"
 set "_flags=%_flags% -Djava.awt.headless=true"
 set "_flags=%_flags% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
 rem With the default thresholds, the C2 compiler competes with the lanes, for code that hardly matters.
-set "_flags=%_flags% -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000"
-set "_flags=%_flags% -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000"
-rem Each pass over a table is another loop, which would be interpreted for its first 60,000 cells.
-set "_flags=%_flags% -XX:Tier3BackEdgeThreshold=8000"
+set "_flags=%_flags% -XX:Tier4InvocationThreshold=50000 -XX:Tier4CompileThreshold=150000"
+rem Each pass over a table is another loop. It would be interpreted for 60,000 cells, and then be compiled by C2 twice.
+set "_flags=%_flags% -XX:Tier4MinInvocationThreshold=20 -XX:Tier4BackEdgeThreshold=1500000 -XX:Tier3BackEdgeThreshold=8000"
 rem C2 would inline a lane's whole duty cycle into one method, and compile all of it again whenever a new branch is taken.
 set "_flags=%_flags% -XX:CompileCommand=quiet"
 set "_flags=%_flags% -XX:CompileCommand=dontinline,dev.starling.cluster.lane.DutyCycle::*"

@@ -1,6 +1,7 @@
 package dev.starling.data;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -70,21 +71,30 @@ public final class DataFingerprint {
         LongStream.iterate(1, factor -> Fnv.add(factor, 0)).limit(part.features() + 1L).toArray();
     RowLayout layout = part.layout();
     float[] stored = part.storedRows();
+    int[] oneHot = IntStream.range(0, layout.values()).filter(layout::isOneHot).toArray();
     long hash = start;
     for (int row = 0, at = 0; row < part.size(); row++) {
-      for (int value = 0; value < layout.values(); value++, at++) {
+      for (int value : oneHot) {
+        hash = mixedNumbers(hash, stored, at, row * layout.values() + value);
+        at = row * layout.values() + value;
         int first = layout.firstFeature(value);
         int end = layout.firstFeature(value + 1);
-        if (!layout.isOneHot(value)) {
-          hash = Fnv.add(hash, Float.floatToRawIntBits(stored[at]));
-        } else if (stored[at] < 0) {
-          hash *= zeros[end - first];
-        } else {
-          int hot = (int) stored[at];
-          hash =
-              Fnv.add(hash * zeros[hot - first], Float.floatToRawIntBits(1)) * zeros[end - hot - 1];
-        }
+        int hot = (int) stored[at++];
+        hash =
+            hot < 0
+                ? hash * zeros[end - first]
+                : Fnv.add(hash * zeros[hot - first], Float.floatToRawIntBits(1)) * zeros[end - hot - 1];
       }
+      hash = mixedNumbers(hash, stored, at, (row + 1) * layout.values());
+      at = (row + 1) * layout.values();
+    }
+    return hash;
+  }
+
+  private static long mixedNumbers(long start, float[] stored, int from, int to) {
+    long hash = start;
+    for (int i = from; i < to; i++) {
+      hash = Fnv.add(hash, Float.floatToRawIntBits(stored[i]));
     }
     return hash;
   }

@@ -13,7 +13,7 @@ import java.util.List;
  */
 public final class Moments {
   /** So many columns keep a core busy in {@link #add(List, SampleBlock.Values[], int[])}. */
-  public static final int INTERLEAVED = 16;
+  public static final int INTERLEAVED = 4;
 
   /** A deviation below this fraction of the mean's magnitude is rounding noise. */
   private static final double ROUNDING = 1e-13;
@@ -71,18 +71,27 @@ public final class Moments {
   }
 
   /**
-   * Adds some rows of several columns. Each value waits for the division of the one before, so the
+   * Adds some rows of up to {@link #INTERLEAVED} columns. Each value waits for the division of the one before, so the
    * columns take turns. That keeps the rounding, on which stored fingerprints depend.
    */
   public static void add(List<Moments> moments, SampleBlock.Values[] columns, int[] rows) {
-    Moments[] local = new Moments[columns.length];
-    Arrays.setAll(local, i -> new Moments().set(moments.get(i)));
+    // Local variables stay in registers. A group that is not full repeats its last column.
+    int[] at = new int[INTERLEAVED];
+    Arrays.setAll(at, i -> Math.min(i, columns.length - 1));
+    Moments a = new Moments().set(moments.get(at[0]));
+    Moments b = new Moments().set(moments.get(at[1]));
+    Moments c = new Moments().set(moments.get(at[2]));
+    Moments d = new Moments().set(moments.get(at[3]));
     for (int row : rows) {
-      for (int i = 0; i < local.length; i++) {
-        local[i].add(columns[i].get(row));
-      }
+      a.add(columns[at[0]].get(row));
+      b.add(columns[at[1]].get(row));
+      c.add(columns[at[2]].get(row));
+      d.add(columns[at[3]].get(row));
     }
-    Arrays.setAll(local, i -> moments.get(i).set(local[i]));
+    moments.get(at[0]).set(a);
+    moments.get(at[1]).set(b);
+    moments.get(at[2]).set(c);
+    moments.get(at[3]).set(d);
   }
 
   private Moments set(Moments other) {
