@@ -83,7 +83,8 @@ public final class DataFingerprint {
         hash =
             hot < 0
                 ? hash * zeros[end - first]
-                : Fnv.add(hash * zeros[hot - first], Float.floatToRawIntBits(1)) * zeros[end - hot - 1];
+                : Fnv.add(hash * zeros[hot - first], Float.floatToRawIntBits(1))
+                    * zeros[end - hot - 1];
       }
       hash = mixedNumbers(hash, stored, at, (row + 1) * layout.values());
       at = (row + 1) * layout.values();

@@ -12,7 +12,7 @@ import dev.starling.data.text.DataFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.Reference;
-import java.lang.ref.WeakReference;
+import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +81,7 @@ public final class ParquetFile {
   /**
    * @param filled the columns that are not known to have only nulls
    * @param longTimes the TIME columns with values that are no times of day
-   * @param parsed is weak, since the footers of a folder's files may not fit the heap
+   * @param parsed is held softly, since the footers of a folder's files may not fit the heap
    */
   private record Footer(
       List<ColumnDescriptor> columns,
@@ -175,7 +175,7 @@ public final class ParquetFile {
           VectorDecoder.find(schema),
           new WriterMetadata(file.getKeyValueMetaData(), schema),
           reader.getRowGroups().stream().mapToLong(BlockMetaData::getRowCount).toArray(),
-          new WeakReference<>(reader.getFooter()));
+          new SoftReference<>(reader.getFooter()));
     } catch (IOException error) {
       throw damaged(error);
     }

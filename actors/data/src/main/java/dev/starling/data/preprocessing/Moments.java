@@ -71,8 +71,9 @@ public final class Moments {
   }
 
   /**
-   * Adds some rows of up to {@link #INTERLEAVED} columns. Each value waits for the division of the one before, so the
-   * columns take turns. That keeps the rounding, on which stored fingerprints depend.
+   * Adds some rows of up to {@link #INTERLEAVED} columns. Each value waits for the division of the
+   * one before, so the columns take turns. That keeps the rounding, on which stored fingerprints
+   * depend.
    */
   public static void add(List<Moments> moments, SampleBlock.Values[] columns, int[] rows) {
     // Local variables stay in registers. A group that is not full repeats its last column.

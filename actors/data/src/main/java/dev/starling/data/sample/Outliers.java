@@ -52,7 +52,8 @@ public record Outliers(String column, String extreme, BitSet rows) {
       double[] copy = new double[size];
       Arrays.setAll(copy, values);
       return new Range(
-          Quickselect.select(copy, size, trimmed), Quickselect.select(copy, size, size - 1 - trimmed));
+          Quickselect.select(copy, size, trimmed),
+          Quickselect.select(copy, size, size - 1 - trimmed));
     }
 
     boolean isFarFrom(double value) {
