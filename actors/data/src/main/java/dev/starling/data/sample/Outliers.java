@@ -104,11 +104,15 @@ public record Outliers(String column, String extreme, BitSet rows) {
     if (set.isSparse() || reference.isSparse() || reference.size() < MIN_REFERENCE_ROWS) {
       return found;
     }
+    boolean[] isLarge = new boolean[set.layout().values()];
+    for (int row = 0; row < set.size(); row++) {
+      markLarge(set.storedRows(), row * isLarge.length, isLarge);
+    }
     int next = 0;
     for (FeatureColumn column : schema.columns()) {
       int feature = next;
       next += column.features();
-      if (!column.isCategorical() && !column.isTime()) {
+      if (!column.isCategorical() && !column.isTime() && isLarge[set.layout().valueOf(feature)]) {
         find(
                 "column '" + column.name() + "'",
                 column.scales().get(0),
@@ -121,6 +125,15 @@ public record Outliers(String column, String extreme, BitSet rows) {
       }
     }
     return found;
+  }
+
+  /** Clears most columns in one pass along the rows, which is the order of the memory. */
+  private static void markLarge(float[] stored, int from, boolean[] isLarge) {
+    for (int value = 0; value < isLarge.length; value++) {
+      if (Math.abs(stored[from + value]) > HARMLESS) {
+        isLarge[value] = true;
+      }
+    }
   }
 
   private static Optional<Outliers> find(
