@@ -6,14 +6,14 @@ import dev.starling.random.RandomStream;
  * Finds an order statistic in linear expected time (Hoare, "Algorithm 65: Find", 1961). Partitions
  * without branches, which would be mispredicted for every other value. Stateless.
  */
-public final class Quickselect {
+final class Quickselect {
   private Quickselect() {}
 
   /**
    * Returns the value of a zero-based rank among the first {@code count} values, none of which is
    * NaN. Moves it to that index, and the smaller ones before it.
    */
-  public static double select(double[] values, int count, int rank) {
+  static double select(double[] values, int count, int rank) {
     int from = 0;
     int to = count;
     for (int round = 0; ; round++) {

@@ -4,11 +4,9 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
-import dev.starling.data.preprocessing.Quickselect;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -48,12 +46,10 @@ public record Outliers(String column, String extreme, BitSet rows) {
 
   private record Range(double low, double high) {
     static Range of(int size, IntToDoubleFunction values, int trimmed) {
-      // The values may lie far apart in memory, so they are fetched once.
-      double[] copy = new double[size];
-      Arrays.setAll(copy, values);
+      IntToDoubleFunction negated = row -> -values.applyAsDouble(row);
       return new Range(
-          Quickselect.select(copy, size, trimmed),
-          Quickselect.select(copy, size, size - 1 - trimmed));
+          NearDuplicates.smallest(size, values, trimmed + 1)[trimmed],
+          -NearDuplicates.smallest(size, negated, trimmed + 1)[trimmed]);
     }
 
     boolean isFarFrom(double value) {
