@@ -101,6 +101,17 @@ class StartScriptTest {
   }
 
   @Test
+  void shouldLeaveTheYoungGenerationToWhoSizesTheHeapOrNamesACollector() throws Exception {
+    String ours = "-XX:NewSize=24m";
+
+    assertThat(start(Map.of())).contains(ours);
+    for (String own :
+        List.of("-Xmn512m", "-XX:NewRatio=3", "-XX:MaxNewSize=16m", "-Xmx1g", "-XX:+UseG1GC")) {
+      assertThat(start(Map.of("JDK_JAVA_OPTIONS", own))).as(own).doesNotContain(ours);
+    }
+  }
+
+  @Test
   void shouldLeaveTheCollectorToWhoNamesOne() throws Exception {
     assertThat(start(Map.of())).contains(OURS);
     assertThat(start(Map.of("STARLING_JAVA_OPTS", "-Xmx1g -XX:+UseSerialGC")))

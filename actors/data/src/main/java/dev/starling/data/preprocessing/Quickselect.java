@@ -25,7 +25,7 @@ final class Quickselect {
       } else {
         from = moveSmallerFirst(values, smaller, to, Math.nextUp(pivot));
         if (rank < from || pivot == Double.POSITIVE_INFINITY) {
-          return pivot;
+          return pivot + 0.0; // turns −0 into 0
         }
       }
     }

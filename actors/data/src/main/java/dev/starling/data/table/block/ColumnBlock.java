@@ -27,7 +27,7 @@ public record ColumnBlock(
     List<Long> repeatedHeaders) {
   /**
    * A cell takes up to 100 bytes while it is decoded, so the blocks under way stay within a tenth
-   * of the heap.
+   * of the heap, or a fifth with repeated cells.
    */
   public static final int MAX_CELLS =
       (int) Math.min(1 << 21, Runtime.getRuntime().maxMemory() / 1024 / (Parallel.THREADS + 2));
