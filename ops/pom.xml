@@ -63,8 +63,6 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <outputDirectory>${dist.directory}</outputDirectory>
-          <!-- bin/starling rebuilds if this jar is older than a source file of any module. -->
-          <forceCreation>true</forceCreation>
           <archive>
             <manifest>
               <mainClass>dev.starling.ops.Starling</mainClass>
@@ -94,6 +92,14 @@
               <filesets>
                 <fileset>
                   <directory>${dist.directory}/lib</directory>
+                </fileset>
+                <!-- bin/starling rebuilds while this jar is older than a source file of any module.
+                     The jar plugin leaves the time of a file whose content is unchanged. -->
+                <fileset>
+                  <directory>${dist.directory}</directory>
+                  <includes>
+                    <include>${project.build.finalName}.jar</include>
+                  </includes>
                 </fileset>
                 <fileset>
                   <directory>${project.build.directory}/class-archive-run</directory>
