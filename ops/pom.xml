@@ -204,6 +204,8 @@
         <test.jar>${dist.directory}/starling-ops.jar</test.jar>
         <!-- Where bin/starling looks for its own, so that the Python tests need not write another. -->
         <test.class.archive>${dist.directory}/starling-${java.specification.version}.jsa</test.class.archive>
+        <!-- As in bin/starling. An archive serves only the boot class path with which it was written. -->
+        <test.boot.option>-Xbootclasspath/a:${dist.directory}/lib/picocli-${picocli.version}.jar</test.boot.option>
       </properties>
       <build>
         <plugins>
@@ -220,7 +222,7 @@
                 </goals>
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
-                  <commandlineArgs>${starling.jvm.flags} ${short.lived.jvm.flags} -Djava.awt.headless=true -Xlog:disable "-XX:ArchiveClassesAtExit=${test.class.archive}" -cp "${test.jar}${path.separator}${dist.directory}/lib/*" src/test/java/dev/starling/ops/ClusterWarmUp.java target/class-archive-run</commandlineArgs>
+                  <commandlineArgs>${starling.jvm.flags} ${short.lived.jvm.flags} -Djava.awt.headless=true -Xlog:disable "${test.boot.option}" "-XX:ArchiveClassesAtExit=${test.class.archive}" -cp "${test.jar}${path.separator}${dist.directory}/lib/*" src/test/java/dev/starling/ops/ClusterWarmUp.java target/class-archive-run</commandlineArgs>
                   <environmentVariables>
                     <XDG_CONFIG_HOME>${project.build.directory}/test-config</XDG_CONFIG_HOME>
                     <XDG_STATE_HOME>${project.build.directory}/test-state</XDG_STATE_HOME>
@@ -236,6 +238,7 @@
               <systemPropertyVariables>
                 <starling.test.jar>${test.jar}</starling.test.jar>
                 <starling.test.class.archive>${test.class.archive}</starling.test.class.archive>
+                <starling.test.boot.option>${test.boot.option}</starling.test.boot.option>
               </systemPropertyVariables>
             </configuration>
             <executions>

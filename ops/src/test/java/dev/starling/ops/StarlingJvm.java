@@ -36,6 +36,7 @@ public final class StarlingJvm {
       command.addAll(List.of("-cp", testClassPath()));
     } else {
       command.addAll(List.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Xlog:cds*=off,aot*=off"));
+      command.add(System.getProperty("starling.test.boot.option"));
       // Relocating the archive would take 0.2 s of each start.
       command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
       command.addAll(List.of("-cp", packagedClassPath()));
