@@ -28,7 +28,7 @@ set "_flags=--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED"
 set "_flags=%_flags% --add-opens=java.base/java.util.zip=ALL-UNNAMED"
 set "_flags=%_flags% --add-opens=java.base/sun.nio.ch=ALL-UNNAMED"
 set "_flags=%_flags% -Dorg.bytedeco.javacpp.maxphysicalbytes=0"
-set "_flags=%_flags% -Djava.awt.headless=true"
+set "_flags=%_flags% -Djava.awt.headless=true -Dsun.font.layout.ffm=false"
 set "_flags=%_flags% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
 rem With the default thresholds, the C2 compiler competes with the lanes, for code that hardly matters.
 set "_flags=%_flags% -XX:Tier4InvocationThreshold=50000 -XX:Tier4CompileThreshold=150000"
