@@ -11,8 +11,8 @@ import java.util.BitSet;
 
 /** Scales blocks of samples, and stores them row by row in a {@link RowLayout}. Immutable. */
 public final class CompactRows {
-  /** The cache lines that one column writes stay in the first-level cache for the next columns. */
-  private static final int TILE_ROWS = 256;
+  /** So many rows stay in the cache while they are filled column by column. */
+  private static final int TILE_ROWS = 128;
 
   private final DataSchema schema;
   private final RowLayout layout;
@@ -61,9 +61,15 @@ public final class CompactRows {
         codes[value] = values.codes();
       }
     }
+    int width = entries.length;
+    float[] tile = new float[Math.min(TILE_ROWS, block.rows()) * width];
     for (int from = 0; from < block.rows(); from += TILE_ROWS) {
-      for (value = 0; value < entries.length; value++) {
-        scatter(entries[value], codes[value], from, arrays, offsets, value);
+      int rows = Math.min(TILE_ROWS, block.rows() - from);
+      for (value = 0; value < width; value++) {
+        scatter(entries[value], codes[value], from, rows, tile, value, width);
+      }
+      for (int row = 0; row < rows; row++) {
+        System.arraycopy(tile, row * width, arrays[from + row], offsets[from + row], width);
       }
     }
     return arrays;
@@ -92,9 +98,9 @@ public final class CompactRows {
   }
 
   private static void scatter(
-      float[] entries, char[] codes, int from, float[][] arrays, int[] offsets, int value) {
-    for (int row = from, to = Math.min(codes.length, from + TILE_ROWS); row < to; row++) {
-      arrays[row][offsets[row] + value] = entries[codes[row]];
+      float[] entries, char[] codes, int from, int rows, float[] tile, int value, int width) {
+    for (int row = 0; row < rows; row++) {
+      tile[row * width + value] = entries[codes[from + row]];
     }
   }
 

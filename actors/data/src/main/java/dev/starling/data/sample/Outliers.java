@@ -52,6 +52,18 @@ public record Outliers(String column, String extreme, BitSet rows) {
           -NearDuplicates.smallest(size, negated, trimmed + 1)[trimmed]);
     }
 
+    /** Fetches each value once, since those of a column lie far apart in memory. */
+    static Range of(int size, IntToDoubleFunction values) {
+      double low = Double.POSITIVE_INFINITY;
+      double high = Double.NEGATIVE_INFINITY;
+      for (int row = 0; row < size; row++) {
+        double value = values.applyAsDouble(row);
+        low = value < low ? value : low;
+        high = value > high ? value : high;
+      }
+      return new Range(low, high);
+    }
+
     boolean isFarFrom(double value) {
       return high > low && (value > 2 * high - low || value < 2 * low - high);
     }
@@ -90,7 +102,7 @@ public record Outliers(String column, String extreme, BitSet rows) {
             set.size(),
             set::weight,
             HARMLESS,
-            () -> Range.of(reference.size(), reference::weight, 0),
+            () -> Range.of(reference.size(), reference::weight),
             OF_HELD_OUT);
   }
 
@@ -115,7 +127,7 @@ public record Outliers(String column, String extreme, BitSet rows) {
                 set.size(),
                 set.storedValues(feature),
                 HARMLESS,
-                () -> Range.of(reference.size(), reference.storedValues(feature), 0),
+                () -> Range.of(reference.size(), reference.storedValues(feature)),
                 OF_HELD_OUT)
             .ifPresent(found::add);
       }
