@@ -149,6 +149,7 @@ final class MessageGenerator {
     return List.copyOf(elements);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private String text(String name) {
     String[] words = WORDS.getOrDefault(name, TEXTS);
     String word = words[random.nextInt(words.length)];

@@ -105,6 +105,10 @@ class MalformedMessageTest {
 
   @Test
   void shouldRefuseNestingWithoutEnd() {
+    assertRefusesEndlessNesting();
+  }
+
+  private void assertRefusesEndlessNesting() {
     Output nested = new Output(1_000_000);
     while (nested.position() < 900_000) {
       nested.writeVarInt(Registry.idOf(SampleMessages.Nested.class) + 2, true);
@@ -118,7 +122,7 @@ class MalformedMessageTest {
 
   @Test
   void shouldGoOnAfterBytesThatItRefused() {
-    shouldRefuseNestingWithoutEnd();
+    assertRefusesEndlessNesting();
 
     Sample message = new SampleMessages.Pong("x");
     assertThat(serializer.fromBinary(serializer.toBinary(message))).isEqualTo(message);

@@ -54,7 +54,7 @@ class LearnerStateTest {
     task.gradient().close();
   }
 
-  private enum Shape {
+  enum Shape {
     PACED,
     NATURAL,
     ADAM,

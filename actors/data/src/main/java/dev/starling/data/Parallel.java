@@ -59,6 +59,7 @@ public final class Parallel {
    *
    * @param ahead the number of results that may be outstanding while the source runs
    */
+  @SuppressWarnings("ReferenceEquality") // The queue identifies this call among nested ones.
   public static <T> void inOrder(int ahead, Source<T> source, Consumer<T> sink) {
     Queue<FutureTask<T>> pending = new ArrayDeque<>();
     try {

@@ -71,7 +71,7 @@ public final class ModelRanking {
         learners.values().stream()
             .max(
                 Comparator.comparing(Standing::isDiverged)
-                    .thenComparing(each -> each.isDiverged ? 0 : each.error)
+                    .thenComparingDouble(each -> each.isDiverged ? 0 : each.error)
                     .thenComparing(Standing::learner, Comparator.reverseOrder()))
             .orElse(null);
     if (worst == null) {

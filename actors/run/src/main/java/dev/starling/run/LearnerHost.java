@@ -56,6 +56,7 @@ public final class LearnerHost implements AutoCloseable {
     effects = log.recording(link);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   public boolean isRecorded() {
     return log != InputLog.NONE;
   }

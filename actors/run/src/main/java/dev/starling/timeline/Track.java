@@ -26,6 +26,7 @@ public final class Track {
   private long lastFromNs;
   private long lastUntilNs;
 
+  @SuppressWarnings("ReferenceEquality")
   public Track(Timeline timeline, int thread, NanoClock clock) {
     this.timeline = timeline;
     this.on = timeline != Timeline.NONE;

@@ -68,9 +68,9 @@ public final class ModelChoice {
         holdersByModel.stream()
             .filter(sites -> sites.size() > 1 || holdersByModel.size() == 1)
             .max(
-                Comparator.comparing(
+                Comparator.comparingInt(
                         (List<String> sites) -> valid.get(sites.get(0)).mean().sites().size())
-                    .thenComparing(List::size))
+                    .thenComparingInt(List::size))
             .map(List::copyOf)
             .orElse(List.of());
   }

@@ -148,19 +148,21 @@ public final class SiteProtocol implements AutoCloseable {
     String runId = runIdOf(question);
     Consumer<Throwable> onFault = thrown -> reply.accept(failure(runId, caller.name(), thrown));
     try {
-      if (question instanceof Question.GetStatus) {
-        reply.accept(
-            run == null
-                ? new Answer.Status("", Double.NaN, Map.of(), List.of(), List.of())
-                : run.status());
-      } else if (question instanceof Question.StopSite stop) {
-        stopSite(caller, stop.name());
-        reply.accept(new Answer.Done());
-      } else if (question instanceof Question.StopRun) {
-        stopRun(caller, runId);
-        reply.accept(new Answer.Done());
-      } else {
-        onSubmitter(caller, question, reply, onFault);
+      switch (question) {
+        case Question.GetStatus _ ->
+            reply.accept(
+                run == null
+                    ? new Answer.Status("", Double.NaN, Map.of(), List.of(), List.of())
+                    : run.status());
+        case Question.StopSite stop -> {
+          stopSite(caller, stop.name());
+          reply.accept(new Answer.Done());
+        }
+        case Question.StopRun _ -> {
+          stopRun(caller, runId);
+          reply.accept(new Answer.Done());
+        }
+        default -> onSubmitter(caller, question, reply, onFault);
       }
     } catch (RuntimeException thrown) {
       onFault.accept(thrown);

@@ -687,17 +687,20 @@ final class SiteRun implements AutoCloseable {
       return;
     }
     try {
-      if (message instanceof RunMessage.Heartbeat heartbeat) {
-        if (heartbeat.ticketSha256().equals(ticketSha256)) {
-          peers.admit(from).ifPresent(peer -> onHeartbeat(peer, heartbeat));
+      switch (message) {
+        case RunMessage.Heartbeat heartbeat -> {
+          if (heartbeat.ticketSha256().equals(ticketSha256)) {
+            peers.admit(from).ifPresent(peer -> onHeartbeat(peer, heartbeat));
+          }
         }
-      } else if (message instanceof RunMessage.Invitation) {
         // Two sites that have joined later learn of each other in this way.
-        peers.admit(from);
-      } else if (message instanceof RunMessage.Ask ask) {
-        answer(from, ask.item());
-      } else {
-        peers.find(from).filter(RunPeer::hasBeenHeard).ifPresent(peer -> onMessage(peer, message));
+        case RunMessage.Invitation _ -> peers.admit(from);
+        case RunMessage.Ask ask -> answer(from, ask.item());
+        default ->
+            peers
+                .find(from)
+                .filter(RunPeer::hasBeenHeard)
+                .ifPresent(peer -> onMessage(peer, message));
       }
     } catch (RuntimeException | OutOfMemoryError thrown) {
       onFault(thrown);

@@ -28,7 +28,8 @@ final class DelayedFrames {
 
   private final Queue<Held> waiting =
       new PriorityQueue<>(
-          Comparator.comparingLong((Held held) -> held.dueNs).thenComparing(held -> held.order));
+          Comparator.comparingLong((Held held) -> held.dueNs)
+              .thenComparingLong(held -> held.order));
 
   /** Free lists indexed by log2 of the capacity. */
   private final List<Deque<Held>> free =

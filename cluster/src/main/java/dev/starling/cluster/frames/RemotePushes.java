@@ -43,6 +43,7 @@ final class RemotePushes implements AutoCloseable {
   /**
    * @param addressee the learner that the frame names as its target
    */
+  @SuppressWarnings("ReferenceEquality")
   void onFrame(FrameView frame, FrameRun run, FrameRun.Taker addressee, long nowNs) {
     LaneLink link = run.link();
     if (frame.kind() == FrameKind.NODE_DEMAND) {

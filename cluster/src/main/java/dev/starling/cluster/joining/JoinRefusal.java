@@ -35,13 +35,13 @@ public final class JoinRefusal {
   }
 
   private static Optional<String> line(CoordinatedShutdown.Reason reason, String seeds, Build own) {
-    if (reason == CoordinatedShutdown.incompatibleConfigurationDetectedReason()) {
+    if (reason.equals(CoordinatedShutdown.incompatibleConfigurationDetectedReason())) {
       return Optional.of(
           ("the cluster at %s refused this node, which is %s: its build or its akka.cluster"
                   + " settings differ; see the cluster's log for details")
               .formatted(seeds, own.text()));
     }
-    return reason == CoordinatedShutdown.clusterJoinUnsuccessfulReason()
+    return reason.equals(CoordinatedShutdown.clusterJoinUnsuccessfulReason())
         ? Optional.of(
             "no cluster node responded at "
                 + seeds

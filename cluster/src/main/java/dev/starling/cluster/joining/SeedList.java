@@ -21,7 +21,7 @@ public final class SeedList {
   public static final Comparator<HostPort> ORDER =
       Comparator.comparing((HostPort node) -> sortable(node.host()))
           .thenComparing(HostPort::host)
-          .thenComparing(HostPort::port);
+          .thenComparingInt(HostPort::port);
 
   /** Uses the JVM's name service. */
   public static final SeedList DNS = new SeedList(SeedList::lookUp);

@@ -157,8 +157,8 @@ public final class KeepMajorityDowning extends DowningProvider {
       for (Member member : missed.values()) {
         boolean isPresent =
             reachability().isReachable(member.uniqueAddress())
-                && member.status() != MemberStatus.down()
-                && member.status() != MemberStatus.exiting();
+                && !member.status().equals(MemberStatus.down())
+                && !member.status().equals(MemberStatus.exiting());
         if (isPresent) {
           majority.addReachable(member);
         } else {

@@ -93,6 +93,6 @@ public final class MessageParts {
         parts.add(new MessagePart(id, parts.size(), count, Arrays.copyOfRange(bytes, from, to)));
       }
     }
-    return parts;
+    return List.copyOf(parts);
   }
 }

@@ -66,7 +66,7 @@ record OtherParts(
         .forEach(each -> members.add(NodeAddress.text(each.address())));
     if (members.stream().anyMatch(each -> SeedList.DNS.isSameNode(node, HostPort.parse(each, 0)))) {
       // The seed list has another spelling of a member of this part.
-      return members;
+      return Collections.unmodifiableSet(members);
     }
     ClusterStatus remoteStatus;
     try (ClusterClient client = connect(node)) {

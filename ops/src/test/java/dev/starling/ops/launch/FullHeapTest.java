@@ -46,7 +46,7 @@ class FullHeapTest {
     }
   }
 
-  private enum Way {
+  enum Way {
     A_THREAD_FINDS_OUT,
     A_LIBRARY_ENDS_THE_JVM,
     THE_RUN_FAILS,

@@ -56,7 +56,7 @@ public record Experiment(
   public List<SweepKey> varied() {
     return keys.stream()
         .filter(key ->
-            key == across
+            key.equals(across)
                 || points.stream().map(point -> point.setting(key)).distinct().count() > 1)
         .toList();
   }

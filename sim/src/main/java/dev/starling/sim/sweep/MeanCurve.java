@@ -118,7 +118,7 @@ public record MeanCurve(SweepPoint point, LearnerFigure metric, Axis axis, List<
                 Math.min(metric.maximum(), estimate.mean() + halfWidth)));
       }
     }
-    return values;
+    return List.copyOf(values);
   }
 
   /** Returns whether some seeds of the point lack a curve. */

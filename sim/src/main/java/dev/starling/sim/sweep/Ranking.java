@@ -45,7 +45,7 @@ public record Ranking(
                 > 1;
     Map<String, Map<String, List<SweepResult>>> cells = new LinkedHashMap<>();
     for (SweepResult result : results) {
-      if (result.figure() == figure) {
+      if (result.figure().equals(figure)) {
         cells
             .computeIfAbsent(result.point().setting(key), condition -> new LinkedHashMap<>())
             .computeIfAbsent(
@@ -56,7 +56,7 @@ public record Ranking(
     List<Ranking> rankings = new ArrayList<>();
     cells.forEach((condition, tasks) ->
         tasks.forEach((task, arms) -> rankings.add(of(condition, task, figure, arms))));
-    return rankings;
+    return List.copyOf(rankings);
   }
 
   private static Ranking of(

@@ -66,7 +66,7 @@ public final class SweepTable {
     List<SweepPoint> points = results.stream().map(SweepResult::point).distinct().toList();
     return experiment.varied().stream()
         .filter(key -> !key.isTechnical())
-        .filter(key -> key == experiment.across() || !isSaidByTheArm(key, points))
+        .filter(key -> key.equals(experiment.across()) || !isSaidByTheArm(key, points))
         .toList();
   }
 

@@ -200,27 +200,23 @@ public final class ExchangeProtocol implements GossipProtocol {
 
   /** Fills the message with the current state; returns false if the message is obsolete. */
   private boolean isStillDue() {
-    switch (peerMessage.type()) {
+    return switch (peerMessage.type()) {
       case MODEL -> {
         if (!started.isStillOffered(peerMessage)) {
-          return false;
+          yield false;
         }
         model.versions().copyTo(versions);
         peerMessage.carryVersions(versions, model.versions().own(), model.gossip().integral());
         peerMessage.carryParameters(model.theta(), 0, model.parameters());
-        return true;
+        yield true;
       }
-      case DIFFERENCE -> {
-        return answered.fill(peerMessage);
-      }
+      case DIFFERENCE -> answered.fill(peerMessage);
       case REQUEST -> {
         // The responder needs the version to reject requests of an old incarnation.
         peerMessage.carryVersions(null, model.versions().own(), 0);
-        return true;
+        yield true;
       }
-      default -> {
-        return true;
-      }
-    }
+      default -> true;
+    };
   }
 }

@@ -38,7 +38,7 @@ class IncomingPushesTest {
     int evicted = 0;
     for (int turn = 1; turn <= 100; turn++) {
       Integer source = 1 + random.nextInt(LEARNERS - 1);
-      if (!byUse.remove(source) && byUse.size() == slots) {
+      if (!byUse.remove(/* element */ source) && byUse.size() == slots) {
         int quietest = byUse.removeFirst();
         evicted += next[quietest] > 0 ? 1 : 0;
         next[quietest] = 0;

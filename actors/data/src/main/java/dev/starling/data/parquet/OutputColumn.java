@@ -121,20 +121,14 @@ public final class OutputColumn {
 
   /** In a flat schema the repetition level is 0, and the definition level is 1 for a value. */
   private static void write(Object value, ColumnWriter writer) {
-    if (value == null) {
-      writer.writeNull(0, 0);
-    } else if (value instanceof Double number) {
-      writer.write(number.doubleValue(), 0, 1);
-    } else if (value instanceof Float number) {
-      writer.write(number.floatValue(), 0, 1);
-    } else if (value instanceof Long number) {
-      writer.write(number.longValue(), 0, 1);
-    } else if (value instanceof Integer number) {
-      writer.write(number.intValue(), 0, 1);
-    } else if (value instanceof Boolean flag) {
-      writer.write(flag.booleanValue(), 0, 1);
-    } else {
-      writer.write((Binary) value, 0, 1);
+    switch (value) {
+      case null -> writer.writeNull(0, 0);
+      case Double number -> writer.write(number.doubleValue(), 0, 1);
+      case Float number -> writer.write(number.floatValue(), 0, 1);
+      case Long number -> writer.write(number.longValue(), 0, 1);
+      case Integer number -> writer.write(number.intValue(), 0, 1);
+      case Boolean flag -> writer.write(flag.booleanValue(), 0, 1);
+      default -> writer.write((Binary) value, 0, 1);
     }
   }
 }

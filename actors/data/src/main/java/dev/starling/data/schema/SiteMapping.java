@@ -101,7 +101,7 @@ public record SiteMapping(Map<String, ColumnMapping> columns) {
     }
     Map<String, String> values = new HashMap<>();
     pairs.forEach((own, agreed) -> values.put(text(key, own), text(key + "." + own, agreed)));
-    return values;
+    return Collections.unmodifiableMap(values);
   }
 
   private static double factor(String key, Object value) {

@@ -153,7 +153,7 @@ final class ClientFiles {
               ? new ClientFile(table, folderOf(table), stem(table).equals(TEST))
               : new ClientFile(table, stem(table), false));
     }
-    return files;
+    return List.copyOf(files);
   }
 
   private static void addFolder(Path folder, Predicate<Path> isWanted, List<ClientFile> files) {

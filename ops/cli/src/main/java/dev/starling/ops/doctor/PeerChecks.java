@@ -41,7 +41,7 @@ public final class PeerChecks {
     } catch (NodeException | DataPlaneException fault) {
       findings.add(Finding.fault("peers", fault.getMessage(), ""));
     }
-    return findings;
+    return List.copyOf(findings);
   }
 
   private static void examine(PeerProber prober, HostPort address, List<Finding> findings) {

@@ -79,6 +79,7 @@ public final class Signals {
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");
       Class<?> handler = Class.forName("sun.misc.SignalHandler");
+      @SuppressWarnings("ReferenceEquality") // This is the proxy's own equals.
       InvocationHandler call =
           (proxy, method, arguments) -> {
             if (method.getName().equals("handle")) {

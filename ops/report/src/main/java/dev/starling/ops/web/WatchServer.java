@@ -252,6 +252,7 @@ public final class WatchServer implements AutoCloseable {
     send(response, done, 200, "application/json", split);
   }
 
+  @SuppressWarnings("ReferenceEquality") // Each snapshot is a new array.
   private void sendEvents(Request request, Response response, Callback done)
       throws IOException, InterruptedException {
     response.getHeaders().put("Content-Type", "text/event-stream");

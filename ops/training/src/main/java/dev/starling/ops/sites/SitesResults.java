@@ -282,8 +282,8 @@ final class SitesResults {
         .filter(name -> !sites.get(name).view().isEmpty())
         .min(
             Comparator.comparing((String name) -> !outcomes.containsKey(name))
-                .thenComparing(name -> sites.get(name).silences())
-                .thenComparing(name ->
+                .thenComparingInt(name -> sites.get(name).silences())
+                .thenComparingDouble(name ->
                     sites.get(name).view().stream()
                         .mapToDouble(Participation::absentSeconds)
                         .sum()))

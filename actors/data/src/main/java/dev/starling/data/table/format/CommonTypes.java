@@ -205,7 +205,7 @@ public final class CommonTypes {
                     rows.stream().filter(row -> i < row.size()).map(row -> row.get(i)),
                     new NumberText(format.decimalComma()))
                 .forEach(type -> storage.merge(format.nameOf(i), type, (one, other) -> TEXT)));
-    return storage;
+    return Collections.unmodifiableMap(storage);
   }
 
   static Set<String> typesOf(Stream<String> cells, NumberText numbers) {

@@ -108,11 +108,12 @@ public final class ColumnSurvey {
     }
     for (int entry = 0; entry < counts.length; entry++) {
       int all = (int) (counts[entry] >>> Integer.SIZE);
+      int inTraining = (int) counts[entry];
       Kind kind = all == 0 ? Kind.MISSING : inspect(column, entry, firstLines[entry]);
-      count(kind, all, (int) counts[entry]);
+      count(kind, all, inTraining);
       if (kind != Kind.MISSING) {
         int index = isCounted() ? indexOf(column.text(entry), kind, firstLines[entry]) : -1;
-        texts.increase(index, all, (int) counts[entry]);
+        texts.increase(index, all, inTraining);
       }
     }
   }

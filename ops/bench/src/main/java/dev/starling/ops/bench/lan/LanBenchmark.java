@@ -73,7 +73,7 @@ public final class LanBenchmark extends Benchmark {
             "slowdown",
             () -> contenders(IID, UNLIMITED, uncompressed, Figure.SLOWDOWN, pace),
             "the straggler's fewer steps on its partition"));
-    return all;
+    return List.copyOf(all);
   }
 
   private static Comparison times(LanWorkload workload, int megabits, Pace pace) {
