@@ -45,6 +45,9 @@ def main() -> None:
     except StarlingError as error:
         print(f"starling: {error}", file=sys.stderr)
         sys.exit(4)
+    if sys.argv[1:] in ([], ["help"], ["--help"], ["-h"]):
+        print(f"The Python package has only the commands {', '.join(BUNDLED_COMMANDS)}. It passes the others on to a "
+              "full installation, in STARLING_HOME or on the PATH.\n", flush=True)
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)  # Python ignores it, and the command would inherit that.
     os.execv(launcher, [launcher, *sys.argv[1:]])
 

@@ -150,6 +150,7 @@ def test_the_wheel_from_a_git_url_trains_in_a_fresh_environment_without_java(tre
 
     assert "unknown option" in run("starling", "status", "--json", "--cluster", "node", code=2, **user)
     assert "has only the commands member, status" in run("starling", "train", code=4, **user)
+    assert re.match(r"(?s).* only the commands member, status.*Usage: starling", run("starling", "--help", **user))
     write_script(tmp_path / "home" / "bin" / "starling", "exit 42")
     user["env"]["STARLING_HOME"] = str(tmp_path / "home")
     run("starling", "train", code=42, **user)
