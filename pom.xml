@@ -845,8 +845,9 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <!-- EnumOrdinal: counters and figures lie in arrays by the ordinal of what they count, and logs
-                     have it as a byte, under a version of the format. -->
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -Xep:ThreadPriorityCheck:OFF</arg>
+                     have it as a byte, under a version of the format. InlineFormatString: long texts have names.
+                     AnnotateFormatMethod: its annotation would be another dependency. -->
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -Xep:ThreadPriorityCheck:OFF -Xep:InlineFormatString:OFF -Xep:AnnotateFormatMethod:OFF</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.children="append">
                 <path>
