@@ -23,6 +23,9 @@ final class MessageGenerator {
   private static final int MAX_ATTEMPTS = 10_000;
   private static final int MAX_ELEMENTS = 4;
 
+  /** A record with many checks accepts few draws, so after this many an accepted one is varied. */
+  private static final int FRESH_ATTEMPTS = 100;
+
   /** Records of one type that are drawn as parts of others; then they are used again. */
   private static final int KEPT_PARTS = 64;
 
@@ -54,6 +57,9 @@ final class MessageGenerator {
   private final Collection<Class<?>> registered;
   private final List<ActorRef<?>> actors;
   private final Map<Class<?>, List<Object>> parts = new HashMap<>();
+  private final Map<Class<?>, Accepted> accepted = new HashMap<>();
+
+  private record Accepted(Object record, Object[] values) {}
 
   /**
    * @param registered what may stand where an interface is asked for
@@ -68,6 +74,10 @@ final class MessageGenerator {
   /** A message, which is a record or a constant. */
   Object message(Class<?> type) {
     return type.isRecord() ? record(type) : value(type, "");
+  }
+
+  private Object value(RecordComponent component) {
+    return value(component.getGenericType(), component.getName());
   }
 
   private Object value(Type type, String name) {
@@ -113,32 +123,53 @@ final class MessageGenerator {
     RecordComponent[] components = type.getRecordComponents();
     Class<?>[] types =
         Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-    String refusal = "";
+    Throwable refusal = null;
     for (int attempt = 1; attempt <= POOLS * MAX_ATTEMPTS; attempt++) {
+      if (attempt > FRESH_ATTEMPTS && accepted.containsKey(type)) {
+        return varied(type, types);
+      }
       if (attempt % MAX_ATTEMPTS == 0) {
         Arrays.stream(types).forEach(parts::remove);
       }
-      Object[] values =
-          Arrays.stream(components)
-              .map(component -> value(component.getGenericType(), component.getName()))
-              .toArray();
       try {
-        Constructor<?> constructor = type.getDeclaredConstructor(types);
-        constructor.setAccessible(true);
-        return constructor.newInstance(values);
+        return create(type, types, Arrays.stream(components).map(this::value).toArray());
       } catch (InvocationTargetException refused) {
-        refusal = String.valueOf(refused.getCause());
-      } catch (ReflectiveOperationException broken) {
-        throw new IllegalStateException("cannot make a " + type.getName(), broken);
+        refusal = refused.getCause();
       }
     }
     throw new IllegalStateException(
-        "no "
-            + type.getName()
-            + " after "
-            + POOLS * MAX_ATTEMPTS
-            + " attempts, at last: "
-            + refusal);
+        "no " + type.getName() + " after " + POOLS * MAX_ATTEMPTS + " attempts", refusal);
+  }
+
+  /**
+   * Draws each component of the last accepted record again, and keeps the new value if the record
+   * accepts it (Gibbs sampling).
+   */
+  private Object varied(Class<?> type, Class<?>[] types) {
+    RecordComponent[] components = type.getRecordComponents();
+    for (int i = 0; i < components.length; i++) {
+      Object[] values = accepted.get(type).values().clone();
+      values[i] = value(components[i]);
+      try {
+        create(type, types, values);
+      } catch (InvocationTargetException _) {
+        // The component keeps its value.
+      }
+    }
+    return accepted.get(type).record();
+  }
+
+  private Object create(Class<?> type, Class<?>[] types, Object[] values)
+      throws InvocationTargetException {
+    try {
+      Constructor<?> constructor = type.getDeclaredConstructor(types);
+      constructor.setAccessible(true);
+      Object record = constructor.newInstance(values);
+      accepted.put(type, new Accepted(record, values));
+      return record;
+    } catch (NoSuchMethodException | InstantiationException | IllegalAccessException broken) {
+      throw new IllegalStateException("cannot make a " + type.getName(), broken);
+    }
   }
 
   private List<?> list(Type element, String name) {

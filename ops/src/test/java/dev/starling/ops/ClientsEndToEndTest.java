@@ -115,7 +115,9 @@ class ClientsEndToEndTest {
       // The learners 0 and 2 are the large ones, and so must get different lanes.
       String clinic = row < 800 ? "a" : row < 1600 ? "c" : row < 1610 ? "b" : "d";
       text.append(clinic + (row < 1610 ? ",usual," : ",reversed,"));
-      text.append(level + ((level > 0) == (row < 1610) ? ",yes\n" : ",no\n"));
+      // Without noise the loss falls for thousands of epochs, and so reaches no plateau.
+      boolean isHigh = level + 0.1 * random.nextGaussian() > 0;
+      text.append(level + (isHigh == (row < 1610) ? ",yes\n" : ",no\n"));
     }
     Path data = Files.writeString(folder.resolve("clinics.csv"), text);
 

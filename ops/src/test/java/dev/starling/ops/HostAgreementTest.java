@@ -287,7 +287,8 @@ class HostAgreementTest {
     Path out = folder.resolve(command.replace(" ", ""));
     List<String> words = new ArrayList<>(List.of((command + " " + options + COMMON).split(" ")));
     words.addAll(List.of("--out", out.toString()));
-    Capture run = Capture.of(words.toArray(String[]::new));
+    String[] args = words.toArray(String[]::new);
+    Capture run = command.equals(THREE_JVMS) ? Capture.ofChildJvm(folder, args) : Capture.of(args);
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
 
     Map<String, Object> figures = new TreeMap<>();

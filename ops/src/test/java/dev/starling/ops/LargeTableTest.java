@@ -36,11 +36,12 @@ class LargeTableTest {
     }
   }
 
-  private String run(String command) {
+  private String run(String command) throws IOException {
     String options =
         " --model logistic --learners 2 --set output.report=false --seed %d --data %s --out %s"
             .formatted(SEED, parts, folder.resolve("run"));
-    Capture run = Capture.of((command + options).split(" "));
+    String[] args = (command + options).split(" ");
+    Capture run = args[0].equals("local") ? Capture.ofChildJvm(folder, args) : Capture.of(args);
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     return run.out();
   }
@@ -58,12 +59,12 @@ class LargeTableTest {
   }
 
   @Test
-  void shouldGiveTheBaselinesNoMoreRowsIfTheBatchesAreLarger() {
+  void shouldGiveTheBaselinesNoMoreRowsIfTheBatchesAreLarger() throws IOException {
     assertThat(run("simulate --batch 128")).contains("baselines were cut to 4,000 updates");
   }
 
   @Test
-  void shouldSayThatARunWasTooShort() {
+  void shouldSayThatARunWasTooShort() throws IOException {
     assertThat(run("simulate --epochs 0.5"))
         .contains("too short: try --epochs 20")
         .doesNotContain("were cut");

@@ -35,7 +35,7 @@ class RealExperimentTest {
     String file = Files.writeString(folder.resolve("mine.conf"), FILE).toString();
     Path out = folder.resolve("out");
 
-    Capture run = Capture.of("experiment", file, "--jvms=2", "--out=" + out);
+    Capture run = Capture.ofChildJvm(folder, "experiment", file, "--jvms=2", "--out=" + out);
 
     assertThat(run.code()).as(run.err()).isZero();
     assertThat(run.err()).containsOnlyOnce("missed its rates").containsOnlyOnce("2 JVMs with");

@@ -61,7 +61,6 @@ class RoundsOnNodesTest {
       try {
         awaitJoin(node, other);
         for (String algorithm : algorithms) {
-
           int seed = algorithms.indexOf(algorithm) + 1;
           Path real =
               train(
@@ -77,6 +76,9 @@ class RoundsOnNodesTest {
           }
         }
       } finally {
+        // After a kill, this node would wait for the other before it leaves.
+        other.destroy();
+        other.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         other.destroyForcibly().waitFor();
       }
     }
