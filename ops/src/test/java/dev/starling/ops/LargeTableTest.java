@@ -73,7 +73,7 @@ class LargeTableTest {
   @Test
   @Tag("system")
   @Tag("concurrent")
-  void shouldScoreAShardedRunAsEvaluateDoes() throws IOException {
+  void shouldScoreAShardedRunAsEvaluateDoesAlsoAfterItsTableHasMoved() throws IOException {
     assertThat(run("local --set data.sharded=on"))
         .contains("the table is sharded", "validation set is reduced to a sample");
 
@@ -90,13 +90,10 @@ class LargeTableTest {
         .as("seed %d", SEED)
         .isEqualTo(again.get("accuracy").asDouble())
         .isGreaterThan(0.96);
+    assertSaysHowToScoreTheTestSetOfTheMovedTable();
   }
 
-  @Test
-  @Tag("system")
-  @Tag("concurrent")
-  void shouldSayHowToScoreTheTestSetOfAShardedTableThatHasMoved() throws IOException {
-    run("local --set data.sharded=on --epochs 2");
+  private void assertSaysHowToScoreTheTestSetOfTheMovedTable() throws IOException {
     String run = folder.resolve("run").toString();
     String moved = Files.move(parts, folder.resolve("moved")).toString();
 

@@ -36,7 +36,7 @@ class BenchRunTest {
 
   @ParameterizedTest
   @MethodSource("names")
-  @Tag("system")
+  @Tag("long")
   void shouldMeasureEveryContenderOfEachBenchmark(String name) throws IOException {
     assertMeasuresEveryContender(name);
   }

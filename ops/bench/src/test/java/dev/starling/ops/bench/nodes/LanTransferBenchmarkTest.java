@@ -14,7 +14,7 @@ class LanTransferBenchmarkTest {
   private final LanTransferBenchmark benchmark = new LanTransferBenchmark();
 
   @Test
-  @Tag("system")
+  @Tag("long")
   void shouldMoveModelsOverADelayedAndLossyLink() {
     try {
       benchmark.requireEnvironment();
