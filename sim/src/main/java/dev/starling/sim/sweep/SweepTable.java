@@ -35,6 +35,10 @@ public final class SweepTable {
     } else if (results.stream().anyMatch(SweepTable::isMeasuredOnly)) {
       notes.add(MEASURED_ONLY + ": the metric has no analytical prediction for these settings.");
     }
+    if (results.stream().anyMatch(result -> result.verdict() == SweepResult.Verdict.TOO_COARSE)) {
+      notes.add(
+          "TOO COARSE: the deviation was not tested. The test needs at least 20 --seeds, and a standard error of at most 1 % (10 % for a prediction below 0.001).");
+    }
     if (results.stream().anyMatch(SweepResult::isClipped)) {
       notes.add("Some intervals are clipped to the metric's range; more --seeds narrow them.");
     }

@@ -92,9 +92,7 @@ public final class ExperimentRun {
       if (curves.isEmpty() && MeanCurve.areRequested(experiment)) {
         lines.add("No run has a learning curve. A run must last longer than measuring.evaluation.");
       }
-      if (!table.hasPredictions()) {
-        lines.add("The claim would be refuted by: " + experiment.refutedBy());
-      }
+      lines.add("The claim would be refuted by: " + experiment.refutedBy());
       return lines;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write to " + directory + ": " + e.getMessage(), e);

@@ -43,7 +43,7 @@ final class SweepPage {
       page.paragraph(
           "MET: within 3 % or four standard errors of an"
               + " exact value or of a bound, from at least 20 seeds and a standard error of at most 1"
-              + " %; TOO COARSE: fewer seeds or a larger error, so the result is inconclusive. ESTIMATE: the prediction is approximate, so the deviation is reported but not tested.");
+              + " %. ESTIMATE: the prediction is approximate, so the deviation is reported but not tested.");
     }
     table.notes().forEach(page::paragraph);
     page.table("sweep", results(table));

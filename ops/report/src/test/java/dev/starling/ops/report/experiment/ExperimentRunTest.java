@@ -92,8 +92,8 @@ class ExperimentRunTest {
   @Test
   void shouldGiveEveryArmTheSameSeedsAndTheTheoryBesideTheMeasurement() throws Exception {
     List<String> table = run(tiny(3), directory, 2);
-    assertThat(table).hasSize(1 + 3 + 1);
-    assertThat(table.get(4)).contains("clipped");
+    assertThat(table).hasSize(1 + 3 + 3);
+    assertThat(table.get(5)).contains("clipped");
     // Closed forms: H(9)/1 = 2.82897 and H(9)/ln 10 = 1.22861; (n-1)/λ = 999,999/ln 10^6.
     assertThat(table.get(1)).contains("2.8290", "exact", "TOO COARSE");
     assertThat(table.get(2)).contains("1.2286", "exact", "TOO COARSE");
@@ -107,6 +107,14 @@ class ExperimentRunTest {
     assertThat(Files.readString(directory.resolve("report.html")))
         .contains("Claim under test: a &lt;claim&gt;", "<svg", "again")
         .doesNotContain("http-equiv", "<script");
+  }
+
+  @Test
+  void shouldSayWhyOneSeedGivesNoVerdictAndWhatWouldRefuteTheClaim() throws Exception {
+    List<String> table = run(tiny(1), directory, 1);
+    assertThat(table.get(4)).startsWith("TOO COARSE: ").contains("at least 20 --seeds");
+    assertThat(table.getLast()).startsWith("The claim would be refuted by: ");
+    assertThat(Files.readString(directory.resolve("report.html"))).contains(table.get(4));
   }
 
   @Test
