@@ -16,8 +16,8 @@ from ._errors import StarlingError
 BUNDLE = Path(__file__).resolve().parent / "_bundle"
 BUNDLED_COMMANDS = ("member", "status", "token", "certificate")
 INSTALL_ARCHIVE = (
-    "install Java 25 or later, unpack starling-VERSION-linux-ARCH.tar.gz (`mvn -DskipTests package` builds it in "
-    "ops/target), and set STARLING_HOME to the unpacked folder or put its bin folder on the PATH")
+    "set STARLING_HOME to Starling's source tree or unpacked archive, or put the archive's bin folder on the PATH. "
+    "`mvn -DskipTests package` builds the archive in ops/target, and it needs Java 25 or later")
 
 
 def find_launcher() -> str:

@@ -92,7 +92,7 @@ def test_without_a_jdk_the_thin_package_finds_its_node_or_says_how_to_install_on
     assert "Apache License" in (info / "licenses" / "LICENSE").read_text()
     assert [script.name for script in (site / "bin").iterdir()] == ["starling-run"]
     error = run(sys.executable, "-c", JOIN, code=1, cwd=tmp_path, env={**without_java, "PYTHONPATH": str(site)})
-    assert ("set STARLING_HOME to the unpacked folder" if origin == "git" else "exit code 42") in error
+    assert ("set STARLING_HOME to Starling's source tree" if origin == "git" else "exit code 42") in error
 
 
 def test_the_backend_works_in_a_top_level_folder_and_prepares_no_metadata_that_it_would_change():

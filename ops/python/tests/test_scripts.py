@@ -121,7 +121,7 @@ def test_without_an_installation_the_error_says_how_to_get_one(monkeypatch):
     monkeypatch.delenv("STARLING_HOME", raising=False)
     monkeypatch.setenv("PATH", "")
 
-    with pytest.raises(starling.StarlingError, match="For 'simulate', install Java 25 .* set STARLING_HOME"):
+    with pytest.raises(starling.StarlingError, match="For 'simulate', set STARLING_HOME .* needs Java 25"):
         starling.simulate(visits(4))
     assert not Path("runs").exists()
 
