@@ -6,6 +6,7 @@ import dev.starling.policy.SitePolicy;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,6 +51,11 @@ final class VirtualSite implements SiteNetwork, SiteWorker, SiteSignatures {
   private long pollAtNs;
   private long workerFreeNs;
 
+  /** The state that {@link #saved} has parsed last, and its bytes; null before the first. */
+  private SavedRun parsed;
+
+  private byte[] parsedBytes;
+
   VirtualSite(VirtualFederation federation, String name, SitePolicy policy, Path tables) {
     this.federation = federation;
     this.name = name;
@@ -84,8 +90,14 @@ final class VirtualSite implements SiteNetwork, SiteWorker, SiteSignatures {
     return protocol.gauges();
   }
 
+  /** Parses the file only if it has changed, because some tests ask after every event. */
   SavedRun saved() {
-    return new RunFiles(disk, VirtualFederation.RUN).state().orElseThrow();
+    byte[] bytes = disk.read(Misbehaviour.STATE_FILE).orElseThrow();
+    if (!Arrays.equals(bytes, parsedBytes)) {
+      parsed = new RunFiles(disk, VirtualFederation.RUN).state().orElseThrow();
+      parsedBytes = bytes;
+    }
+    return parsed;
   }
 
   /** Returns the content of {@code model.npy}; null if there is none. */

@@ -11,6 +11,7 @@ import dev.starling.sim.trial.VirtualTrials;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,10 +19,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("compute")
 class ComparisonExperimentsTest {
+  /** Shared, because opening it validates the configuration of every point. */
+  private static Experiment shortlist;
+
+  @BeforeAll
+  static void openShortlist() {
+    shortlist =
+        ExperimentCatalogue.open("shortlist", List.of(), OptionalInt.empty(), new VirtualTrials());
+  }
+
   @Test
   void shouldRunEveryArmOfTheShortlistAndCompressOnWeakLinksWherePossible() {
-    Experiment shortlist = shortlist();
-
     assertThat(shortlist.refused()).isEmpty();
     assertThat(shortlist.points())
         .filteredOn(point ->
@@ -36,7 +44,7 @@ class ComparisonExperimentsTest {
 
   @Test
   void shouldKeepTheColumnsWithWhichTheShortlistWasReleased() {
-    assertThat(shortlist().keys())
+    assertThat(shortlist.keys())
         .extracting(SweepKey::key)
         .containsExactlyInAnyOrder(
             "run.learners",
@@ -60,7 +68,6 @@ class ComparisonExperimentsTest {
   @ParameterizedTest
   @ValueSource(ints = {4, 16})
   void shouldChargeTheRivalsOnSlowLinksForEightBits(int machines) {
-    Experiment shortlist = shortlist();
     List<SweepPoint> points =
         shortlist.points().stream()
             .filter(point ->
@@ -91,10 +98,5 @@ class ComparisonExperimentsTest {
             List.of("run.learners=8"), TrialMethod.GOSSIP, 0, 1, Set.of(), List.of(), 0, null, 0);
 
     assertThat(plan.config(1).describe("trial").gossip().algorithm().name()).isEqualTo("gossip");
-  }
-
-  private static Experiment shortlist() {
-    return ExperimentCatalogue.open(
-        "shortlist", List.of(), OptionalInt.empty(), new VirtualTrials());
   }
 }

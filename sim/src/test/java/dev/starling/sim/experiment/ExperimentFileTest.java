@@ -175,17 +175,12 @@ class ExperimentFileTest {
   }
 
   @Test
-  void shouldReadEveryBundledExperiment() throws IOException {
+  void shouldListEveryBundledExperiment() throws IOException {
     Path folder = Path.of(Files.isDirectory(Path.of("experiments")) ? "." : "sim", "experiments");
     try (Stream<Path> files = Files.list(folder)) {
-      List<Path> found = files.filter(file -> file.toString().endsWith(".conf")).toList();
-      assertThat(found)
+      assertThat(files.filter(file -> file.toString().endsWith(".conf")))
           .extracting(file -> file.getFileName().toString().replace(".conf", ""))
           .containsExactlyInAnyOrderElementsOf(ExperimentCatalogue.names());
-      for (Path file : found) {
-        assertThat(ExperimentFile.read(file, List.of(), OptionalInt.empty(), ENGINES).runs())
-            .isPositive();
-      }
     }
   }
 

@@ -14,10 +14,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BundledExperimentsTest {
   @ParameterizedTest
   @MethodSource("dev.starling.sim.experiment.ExperimentCatalogue#names")
-  void shouldStateNoSettingThatHasNoEffect(String name) {
+  void shouldHaveRunsAndStateNoSettingThatHasNoEffect(String name) {
     Experiment experiment =
         ExperimentCatalogue.open(name, List.of(), OptionalInt.empty(), new VirtualTrials());
 
+    assertThat(experiment.runs()).isPositive();
     assertThat(IneffectiveKeys.beforeRuns(experiment)).isEmpty();
   }
 }
