@@ -10,6 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
@@ -121,7 +123,15 @@ final class PlaneRig implements AutoCloseable {
   }
 
   void await(BooleanSupplier condition, long seconds, String what) {
-    YieldingIdleStrategy idle = new YieldingIdleStrategy();
+    await(condition, seconds, what, new SleepingMillisIdleStrategy(1));
+  }
+
+  /** Waits without pauses, for a condition that sends as fast as the stream accepts frames. */
+  void awaitBusily(BooleanSupplier condition, long seconds, String what) {
+    await(condition, seconds, what, new YieldingIdleStrategy());
+  }
+
+  private void await(BooleanSupplier condition, long seconds, String what, IdleStrategy idle) {
     long deadlineNs = SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     while (!condition.getAsBoolean()) {
       assertThat(fault.get()).as("a fault of a data plane").isNull();

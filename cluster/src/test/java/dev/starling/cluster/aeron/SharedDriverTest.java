@@ -277,7 +277,7 @@ class SharedDriverTest {
       int frames = 512;
       int[] sent = {0};
       int[] received = {0};
-      rig.await(
+      rig.awaitBusily(
           () -> {
             if (sent[0] < frames && rig.push(rig.first, node, stream.maxPayloadLength())) {
               sent[0]++;

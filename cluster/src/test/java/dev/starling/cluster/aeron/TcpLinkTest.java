@@ -211,7 +211,7 @@ class TcpLinkTest {
   }
 
   private void sendUntil(long frames) {
-    rig.await(
+    rig.awaitBusily(
         () -> {
           send(rig.first.streamTo(node, 0, 0));
           rig.second.pollRemote(0, checker, 64);

@@ -45,6 +45,7 @@ class GroupCertificatesTest {
   @TempDir private Path folder;
 
   @Test
+  @Tag("rsa")
   void shouldNotStartWithTheCertificateOfASubmitter() throws Exception {
     GroupSettings alice = settings(new SiteCertificates(folder).issue("alice", Role.SUBMITTER));
 
