@@ -79,16 +79,16 @@ class EvaluateEndToEndTest {
   void shouldLeadTheReportWithTheModel() throws IOException {
     RunDirectory out = withReport("reported", "--updates", "100");
 
-    assertThat(Files.readString(out.report()))
-        .containsSubsequence(
-            "<h1>Predicting kind: classification into 3 classes</h1>",
-            "constant prediction",
-            "The training loss is",
-            "ROC curve",
-            "Calibration",
-            "Confusion matrix",
-            "The increase in the loss",
-            "<h2>Gossip</h2>");
+    assertContainsInOrder(
+        Files.readString(out.report()),
+        "<h1>Predicting kind: classification into 3 classes</h1>",
+        "constant prediction",
+        "The training loss is",
+        "ROC curve",
+        "Calibration",
+        "Confusion matrix",
+        "The increase in the loss",
+        "<h2>Gossip</h2>");
     assertThat(
             out.readMetrics().stream()
                 .map(row -> row.number(MetricsColumn.TRAINING_LOSS))
@@ -114,6 +114,15 @@ class EvaluateEndToEndTest {
     assertThat(Files.readString(out.report()))
         .contains("<h2>Scores</h2>")
         .doesNotContain("ROC curve", "Confusion matrix", "Permutation importance");
+  }
+
+  /** AssertJ's {@code containsSubsequence} takes quadratic time, which is too slow for a report. */
+  private static void assertContainsInOrder(String text, String... parts) {
+    String rest = text;
+    for (String part : parts) {
+      assertThat(rest).contains(part);
+      rest = rest.substring(rest.indexOf(part) + part.length());
+    }
   }
 
   private static RunDirectory withReport(String name, String... options) {

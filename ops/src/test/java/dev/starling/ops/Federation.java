@@ -82,9 +82,12 @@ final class Federation implements AutoCloseable {
   }
 
   /** Returns a federation whose certificates no other federation accepts. */
-  static Federation withOwnAuthority(Path folder) {
-    return new Federation(
-        folder, true, directory -> succeed("certificate", "authority", directory.toString()));
+  static Federation withOwnAuthority(Path folder) throws IOException, InterruptedException {
+    // The child JVM has the C2 compiler, and so generates the key sooner than this one.
+    Installation.Answer made =
+        Installation.ofBuild(folder).starling("certificate", "authority", "ca");
+    assertThat(made.code()).as(made.text()).isZero();
+    return new Federation(folder, true, _ -> {});
   }
 
   private Federation(Path folder, boolean isCertified, Consumer<Path> writeAuthority) {

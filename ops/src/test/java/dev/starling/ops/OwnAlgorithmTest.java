@@ -51,21 +51,12 @@ class OwnAlgorithmTest {
 
     Path out = folder.resolve("out");
     Path log = folder.resolve("log.txt");
+    List<String> command = StarlingJvm.command("-Djava.awt.headless=true");
+    int paths = command.indexOf("-cp") + 1;
+    command.set(paths, command.get(paths) + File.pathSeparator + classes);
+    command.addAll(List.of("experiment", file.toString(), "--out", out.toString()));
     Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
-                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                "-cp",
-                classPath + File.pathSeparator + classes,
-                Starling.class.getName(),
-                "experiment",
-                file.toString(),
-                "--out",
-                out.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
       int exit = process.waitFor();
       assertThat(exit).as(Files.readString(log)).isZero();

@@ -38,6 +38,8 @@ record Pytest(String python, Path folder) {
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().remove("STARLING_HOME");
     builder.environment().put("STARLING_JAVA_OPTS", StarlingJvm.SHORT_LIVED_OPTIONS);
+    // LightGBM ignores OMP_NUM_THREADS and asks joblib. Its threads spin while they wait.
+    builder.environment().put("LOKY_MAX_CPU_COUNT", "1");
     Process process = builder.start();
     process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
     return new Installation.Answer(process.destroyForcibly().waitFor(), Files.readString(output));

@@ -4,50 +4,68 @@ import dev.starling.cluster.tls.CertificateAuthority;
 import dev.starling.cluster.tls.TlsSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
- * RSA keys that the tests of one JVM share. Test JVMs run without the C2 compiler, where generating
- * a key takes seconds. Thread-safe.
+ * RSA keys that all test JVMs of a build share, through files in {@code target}. Test JVMs run
+ * without the C2 compiler, where generating a key takes seconds. Thread-safe.
  */
 final class ReusedKeys {
-  private static final Map<String, String> KEYS = new HashMap<>();
-  private static final Map<String, String> AUTHORITY_FILES = new HashMap<>();
+  private static final Path STORE = Path.of("target", "test-keys").toAbsolutePath();
 
   private ReusedKeys() {}
 
   /** Writes the same authority at every call. The first call makes it with the command. */
-  static synchronized void writeAuthority(Path directory) {
-    try {
-      if (AUTHORITY_FILES.isEmpty()) {
-        Federation.succeed("certificate", "authority", directory.toString());
-        for (String file : List.of(CertificateAuthority.KEY_FILE, TlsSettings.AUTHORITY_FILE)) {
-          AUTHORITY_FILES.put(file, Files.readString(directory.resolve(file)));
-        }
-      } else {
-        Files.createDirectories(directory);
-        for (Map.Entry<String, String> file : AUTHORITY_FILES.entrySet()) {
-          Files.writeString(directory.resolve(file.getKey()), file.getValue());
-        }
-      }
-    } catch (IOException fault) {
-      throw new UncheckedIOException(fault);
-    }
+  static void writeAuthority(Path directory) {
+    copy(
+        "authority",
+        fresh -> Federation.succeed("certificate", "authority", fresh.toString()),
+        directory,
+        List.of(CertificateAuthority.KEY_FILE, TlsSettings.AUTHORITY_FILE));
   }
 
   /** Writes the key of {@code owner}, which no other owner has. */
-  static synchronized void writeKey(Path directory, String owner) {
-    try {
+  static void writeKey(Path directory, String owner) {
+    copy(
+        "key-of-" + owner,
+        fresh -> Files.writeString(fresh.resolve(TlsSettings.KEY_FILE), newKey()),
+        directory,
+        List.of(TlsSettings.KEY_FILE));
+  }
+
+  private interface Generator {
+    void writeInto(Path directory) throws IOException;
+  }
+
+  /** Copies the files of an entry of the store, and first generates them if they are missing. */
+  private static synchronized void copy(
+      String entry, Generator generator, Path directory, List<String> files) {
+    Path stored = STORE.resolve(entry);
+    try (FileChannel lock =
+        FileChannel.open(
+            Files.createDirectories(STORE).resolve("lock"),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE)) {
+      // Closing the channel releases the lock.
+      lock.lock();
+      if (!Files.exists(stored)) {
+        // A JVM that is killed must not leave half an entry.
+        Path fresh = Files.createTempDirectory(STORE, "partial");
+        generator.writeInto(fresh);
+        Files.move(fresh, stored, StandardCopyOption.ATOMIC_MOVE);
+      }
       Files.createDirectories(directory);
-      Files.writeString(
-          TlsSettings.of(directory).key(), KEYS.computeIfAbsent(owner, _ -> newKey()));
+      for (String file : files) {
+        Files.writeString(directory.resolve(file), Files.readString(stored.resolve(file)));
+      }
     } catch (IOException fault) {
       throw new UncheckedIOException(fault);
     }

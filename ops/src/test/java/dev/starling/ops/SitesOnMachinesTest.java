@@ -33,12 +33,16 @@ class SitesOnMachinesTest {
       writeTable(directory.resolve("train.csv"), random);
       writeTable(directory.resolve("test.csv"), random);
     }
+    // SitesTutorialTest types the commands that make certificates, each of which starts a JVM.
+    try (Federation parties = new Federation(folder)) {
+      SITES.forEach(site -> parties.certify(site, "site"));
+    }
     List<String> commands = page.section("Three sites on three machines").blocks("");
     String script =
         String.join(
             "\n",
             "source '" + Path.of("src/test/bash/sites").toAbsolutePath() + "'",
-            String.join("", page.blocks("sh")),
+            page.blocks("sh").get(0),
             "machines north south east alice",
             commands
                 .get(0)

@@ -332,7 +332,7 @@ class StrictSitesTest {
   }
 
   @Test
-  void shouldRefuseATicketThatIsUnsignedAlteredForeignOrSignedByASite() throws IOException {
+  void shouldRefuseATicketThatIsUnsignedAlteredForeignOrSignedByASite() throws Exception {
     SiteRequest request = propose();
     byte[] altered =
         new String(sites.credentials("alice").sign(request), StandardCharsets.ISO_8859_1)

@@ -7,6 +7,7 @@ import dev.starling.cluster.tls.Subject;
 import dev.starling.cluster.tls.TlsIdentity;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.ops.Capture;
+import dev.starling.ops.Installation;
 import dev.starling.ops.process.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -22,9 +23,13 @@ class CertificateCommandTest {
   @TempDir Path folder;
 
   @Test
-  void shouldSignOnlyTheNameAndRoleThatTheAuthorityStates() {
-    run("certificate authority @ca");
-    Capture request = run("certificate request @north --name north --role site");
+  void shouldSignOnlyTheNameAndRoleThatTheAuthorityStates() throws Exception {
+    // Its JVMs have the C2 compiler, and so generate the keys sooner than this one.
+    Installation installation = Installation.ofBuild(folder);
+    installation.starling("certificate", "authority", "ca");
+    Installation.Answer request =
+        installation.starling(
+            "certificate", "request", "north", "--name", "north", "--role", "site");
     String sign = "certificate sign @north/tls.csr --authority @ca --name north --role ";
 
     Capture refused = run(sign + "submitter");
@@ -34,7 +39,8 @@ class CertificateCommandTest {
 
     Capture signed = run(sign + "site");
     assertThat(signed.exit()).isEqualTo(ExitCode.OK);
-    assertThat(signed.out()).contains(request.out().replaceAll("(?s).*(fingerprint \\S+).*", "$1"));
+    assertThat(signed.out())
+        .contains(request.text().replaceAll("(?s).*(fingerprint \\S+).*", "$1"));
     assertThat(TlsIdentity.read(TlsSettings.of(folder.resolve("north"))).subject())
         .contains(new Subject("north", Role.SITE));
   }
