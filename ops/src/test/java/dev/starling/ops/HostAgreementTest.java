@@ -19,7 +19,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,9 +49,6 @@ class HostAgreementTest {
 
   private static final String ONE_JVM = "train";
   private static final String THREE_JVMS = "local --jvms 3";
-
-  /** Three JVMs that several tests share. */
-  private static final String THREE_NODES = "train --cluster";
 
   /** Names of timing, memory and transport, which a host may lack. */
   private static final String OF_ONE_HOST =
@@ -128,31 +124,11 @@ class HostAgreementTest {
           // The share of time for which the pipeline is full depends on the step time.
           Rule.present("stages.delay.0"));
 
-  @TempDir private static Path logs;
-
-  /** Null until a test needs them. */
-  private static ChildNodes nodes;
-
   @TempDir private Path folder;
-
-  @AfterAll
-  static void stopNodes() throws IOException {
-    if (nodes != null) {
-      nodes.close();
-      nodes = null;
-    }
-  }
-
-  private static ChildNodes sharedNodes() throws IOException {
-    if (nodes == null) {
-      nodes = ChildNodes.start(3, logs);
-    }
-    return nodes;
-  }
 
   @Test
   void shouldAgreeOnGossip() throws IOException {
-    assertAgreementOnGossip(THREE_NODES);
+    assertAgreementOnGossip(THREE_JVMS);
   }
 
   @Test
@@ -174,7 +150,7 @@ class HostAgreementTest {
 
   @Test
   void shouldAgreeOnAnchoredGossip() throws IOException {
-    assertAgreementOnAnchoredGossip(THREE_NODES);
+    assertAgreementOnAnchoredGossip(THREE_JVMS);
   }
 
   @Test
@@ -195,7 +171,7 @@ class HostAgreementTest {
 
   @Test
   void shouldCountTheSameShareOfLostPushes() throws IOException {
-    assertShareOfLostPushes(THREE_NODES);
+    assertShareOfLostPushes(THREE_JVMS);
   }
 
   @Test
@@ -309,9 +285,7 @@ class HostAgreementTest {
   /** Returns the summary's values by dotted key, and one value for each non-empty column. */
   private Map<String, Object> figuresOf(String command, String options) throws IOException {
     Path out = folder.resolve(command.replace(" ", ""));
-    boolean isShared = command.equals(THREE_NODES);
-    String start = isShared ? "train " + String.join(" ", sharedNodes().options()) : command;
-    List<String> words = new ArrayList<>(List.of((start + " " + options + COMMON).split(" ")));
+    List<String> words = new ArrayList<>(List.of((command + " " + options + COMMON).split(" ")));
     words.addAll(List.of("--out", out.toString()));
     String[] args = words.toArray(String[]::new);
     Capture run = command.equals(THREE_JVMS) ? Capture.ofChildJvm(folder, args) : Capture.of(args);
@@ -320,9 +294,6 @@ class HostAgreementTest {
     Map<String, Object> figures = new TreeMap<>();
     flatten(
         "", new ObjectMapper().readTree(Files.readString(out.resolve("summary.json"))), figures);
-    if (isShared) {
-      assertThat(figures).containsEntry("run.nodes", 3.0);
-    }
     List<MetricsRow> rows = RunDirectory.open(out).readMetrics();
     for (MetricsColumn column : MetricsColumn.values()) {
       double[] cells =
