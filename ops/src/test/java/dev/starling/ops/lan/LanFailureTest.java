@@ -215,16 +215,18 @@ class LanFailureTest {
   void shouldSendAgainAfterItsMediaDriverWasKilled() {
     int machine = cluster.youngest();
     LanJvm node = cluster.node(machine);
-    LanRun run = cluster.train(machine, options(250));
+    // The run must outlast the start of the new driver, which takes long on busy cores.
+    int updates = enoughUpdates(700);
+    LanRun run = cluster.train(machine, options(updates));
     run.awaitUpdates(MID_RUN, 30);
     ProcessHandle driver = cluster.driver(machine);
     driver.destroyForcibly();
     node.awaitWord("is up again after", 60);
-    RunSummary summary = run.awaitEnd(timeoutSeconds(250));
+    RunSummary summary = run.awaitEnd(timeoutSeconds(updates));
 
     assertThat(summary.run().exit()).isEqualTo("updates");
     assertThat(summary.run().nodes()).isEqualTo(3);
-    assertThat(summary.updates().total()).isEqualTo(LEARNERS * 250L);
+    assertThat(summary.updates().total()).isEqualTo((long) LEARNERS * updates);
     assertThat(summary.departures()).isNull();
     assertThat(node.logSinceMark()).contains("The data plane of n" + machine + " is down");
     assertThat(cluster.driver(machine).pid()).isNotEqualTo(driver.pid());
