@@ -142,7 +142,7 @@ public enum TrainKeyOption {
         .type(String.class)
         .paramLabel(label)
         .description(
-            help(key.summary(), "Default: " + (defaultText.isEmpty() ? "none" : defaultText)))
+            help(key.summary(), "Default: " + (defaultText.isEmpty() ? "not set" : defaultText)))
         .build();
   }
 

@@ -46,6 +46,13 @@ class TrainKeyOptionTest {
     assertThat(helpOf(TrainKeyOption.DATA)).contains(DataSources.describe());
   }
 
+  @Test
+  void shouldTellAnOptionThatIsNotSetFromTheValueNone() {
+    assertThat(helpOf(TrainKeyOption.HOLDOUT_BY)).endsWith("Default: not set");
+    assertThat(helpOf(TrainKeyOption.VALIDATION)).endsWith("Default: not set");
+    assertThat(helpOf(TrainKeyOption.CLASS_WEIGHTS)).endsWith("Default: none");
+  }
+
   private static String helpOf(TrainKeyOption option) {
     return String.join(" ", option.spec().description());
   }
