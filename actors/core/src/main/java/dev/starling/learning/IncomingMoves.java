@@ -44,7 +44,7 @@ final class IncomingMoves implements AutoCloseable {
       return onVersions(frame, effects);
     } else if (!(frame.capacityIntegral() > 0 && frame.capacityIntegral() <= 1)) {
       model.counters().increment(LearnerCounter.FRAMES_MALFORMED);
-    } else if (!model.guard().isSane(frame.parameters())) {
+    } else if (!model.guard().isSane(frame.offset(), frame.parameters())) {
       model.counters().increment(LearnerCounter.FRAMES_INSANE);
     } else {
       ParameterView move = limitVariances(frame.offset(), frame.parameters());

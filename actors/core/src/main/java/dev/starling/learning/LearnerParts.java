@@ -79,7 +79,10 @@ record LearnerParts(
     VersionVector versions = new VersionVector(origins, id, Version.of(incarnation, 0));
     LearnerCounters counters = new LearnerCounters();
     UpdateRateEstimator rates = new UpdateRateEstimator();
-    DivergenceGuard guard = shared.guard(settings.divergence());
+    DivergenceGuard guard =
+        task.tensors().isKnown()
+            ? new DivergenceGuard(settings.divergence(), task.tensors())
+            : shared.guard(settings.divergence());
     Streams streams = new Streams(seed, (long) incarnation << Integer.SIZE | id);
     LivePeers peers =
         new LivePeers(id, topology, task.replicas(topology.size()), streams.named("peers"));

@@ -76,6 +76,11 @@ public final class Kernels {
         || cblas_sasum(length, values.cursor(), 1) <= bound;
   }
 
+  /** Returns the L1 norm. */
+  public static float absoluteSum(ParameterView values) {
+    return cblas_sasum(values.length(), values.cursor(), 1);
+  }
+
   /** Applies {@link #isSane(ParameterView, float)} to a whole vector. */
   public static boolean isSane(ParameterVector values, float bound) {
     int length = values.length();

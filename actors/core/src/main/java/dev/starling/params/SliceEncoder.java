@@ -69,10 +69,10 @@ public final class SliceEncoder {
     for (int room = maxWords - 1; count < maxCount && room - partWords >= MIN_PART_WORDS; ) {
       int start = offset + count;
       int most = Math.min(maxCount - count, tensors.endAt(start) - start);
-      if (tensors.kindAt(start) == TensorSpans.Kind.WEIGHTS) {
-        addWeights(model, start, most, bits, room - partWords);
-      } else {
+      if (tensors.kindAt(start).isSentExactly()) {
         addPart(most, Float.SIZE, room - partWords);
+      } else {
+        addWeights(model, start, most, bits, room - partWords);
       }
     }
     return count;

@@ -16,10 +16,17 @@ public final class TensorSpans {
   /** The content of a tensor. */
   public enum Kind {
     WEIGHTS,
+    /** Values that no gradient moves, such as frozen weights, a mask or a queue of features. */
+    UNTRAINED,
     /** A running statistic that may have any sign, such as the mean of batch normalization. */
     STATISTIC,
     /** A running statistic that must stay positive. */
-    VARIANCE
+    VARIANCE;
+
+    /** Returns whether quantization must leave the values as they are. */
+    public boolean isSentExactly() {
+      return this == STATISTIC || this == VARIANCE;
+    }
   }
 
   private final int[] starts;

@@ -685,7 +685,7 @@ public final class Keys {
           .help(
               "Mean absolute parameter above which a model counts as diverged.",
               "Too low a bound stops healthy learners; too high a bound lets diverged models"
-                  + " be mixed.");
+                  + " be mixed. Frozen weights and running statistics only have to be finite.");
 
   public static final Key<String> RECOVERY =
       choice("divergence.recovery", "restart", "restart", "stay-out")

@@ -10,8 +10,8 @@ import dev.starling.learning.LearnerView;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.PeerMessage;
+import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.measure.LaneCounter;
-import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.wire.FrameWriter;
@@ -297,7 +297,11 @@ public final class FrameSender {
     // After the copy the slice is in the CPU cache, and a refused claim has cost no scan.
     boolean isSane =
         isVouchedFor()
-            || Kernels.isSane(slice.wrap(parameters, parametersSent, count), bound(count));
+            || DivergenceGuard.isSane(
+                parametersSent,
+                slice.wrap(parameters, parametersSent, count),
+                learner.tensors(),
+                run.parameterBound());
     if (!isSane) {
       room.abort();
       return DIVERGED;
@@ -351,14 +355,6 @@ public final class FrameSender {
    */
   private boolean isVouchedFor() {
     return isChecked || (isPush && learner.isKnownSane());
-  }
-
-  /**
-   * Scales the learner's bound on the mean absolute parameter to a sum over {@code count} values.
-   */
-  private float bound(int count) {
-    // Keep the bound finite, so that an infinite sum never passes.
-    return (float) Math.min(run.parameterBound() * count, Float.MAX_VALUE);
   }
 
   /** Claims space and counts the advance of the stream position, including end-of-term padding. */

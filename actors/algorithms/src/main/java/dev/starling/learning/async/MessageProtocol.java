@@ -246,7 +246,7 @@ abstract class MessageProtocol implements GossipProtocol {
         // A cumulative sum may exceed the bound for models, so its increment is checked instead.
         boolean isSane =
             algorithm.sumsOf(peerMessage.contents().kind()) == null
-                ? model.guard().isSane(frame.parameters())
+                ? model.guard().isSane(frame.offset(), frame.parameters())
                 : Kernels.isSane(frame.parameters(), Float.MAX_VALUE);
         yield isSane
             && !algorithm.isPacked(peerMessage.contents().kind())

@@ -95,7 +95,7 @@ final class AnsweredExchange implements AutoCloseable {
 
   /** Whether the slice of θ that {@code frame} would be mixed into passes the divergence check. */
   boolean isSaneUnder(FrameView frame, MixedModel model) {
-    return model.guard().isSane(slice.wrap(model.theta(), received, frame.length()));
+    return model.guard().isSane(received, slice.wrap(model.theta(), received, frame.length()));
   }
 
   /** Whether the slot has stopped accepting slices of the peer's model. */

@@ -205,7 +205,7 @@ final class AnsweredExchanges implements AutoCloseable {
       if (slot.misses(frame)) {
         settlePartly(slot);
       }
-    } else if (!model.guard().isSane(frame.parameters())) {
+    } else if (!model.guard().isSane(frame.offset(), frame.parameters())) {
       model.counters().increment(LearnerCounter.FRAMES_INSANE);
       settlePartly(slot);
     } else if (slot.isAtOddsWith(replacing) || (!replacing && !slot.isSaneUnder(frame, model))) {

@@ -152,7 +152,7 @@ final class ExchangeContext implements AutoCloseable {
    */
   boolean decode(ParameterView from, ParameterVector similar, int offset) {
     int count = quantizer.decode(from, similar, offset, values);
-    return model.guard().isSane(view(values, 0, count));
+    return model.guard().isSane(offset, view(values, 0, count));
   }
 
   /** Returns 1/T, where T is the number of steps between two moves plus a round trip. */

@@ -272,7 +272,7 @@ final class ExchangeInitiator {
     int offset = request.nextOffset();
     int count = context.plan(request, slice(), maxBytes, context.modelBits);
     ParameterVector theta = context.machineModel(offset, count);
-    if (!context.model.guard().isSane(context.view(theta, offset, count))) {
+    if (!context.model.guard().isSane(offset, context.view(theta, offset, count))) {
       context.count(LearnerCounter.PUSHES_ABANDONED);
       isOpen = false;
       return false;

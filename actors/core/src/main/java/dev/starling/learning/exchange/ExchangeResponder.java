@@ -151,7 +151,7 @@ final class ExchangeResponder implements AutoCloseable {
     Kernels.axpy(weight, context.view(slot.values, index, count), move, 0);
     Kernels.axpy(
         -weight, context.view(context.machineModel(offset, count), offset, count), move, 0);
-    if (!context.model.guard().isSane(context.view(move, 0, count))) {
+    if (!context.model.guard().isSane(offset, context.view(move, 0, count))) {
       context.count(LearnerCounter.PUSHES_PARTIAL);
       slot.isOpen = false;
       return false;

@@ -71,7 +71,7 @@ final class MachineMean implements AutoCloseable {
     Kernels.scale(1 - SMOOTHING, offset);
     Kernels.axpy(SMOOTHING, model.parameters(), offset);
     Kernels.axpy(-SMOOTHING, model.anchor(), offset);
-    if (!model.guard().isSane(slice.wrap(offset, 0, offset.length()))) {
+    if (!model.guard().isSane(0, slice.wrap(offset, 0, offset.length()))) {
       // The average would outlast the diverged model.
       offset.fill(0);
     }

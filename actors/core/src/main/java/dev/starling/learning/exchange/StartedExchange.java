@@ -267,7 +267,7 @@ final class StartedExchange {
     if (frame.offset() != taken) {
       // A duplicate, or an earlier frame was lost and will be requested again.
       counters.increment(LearnerCounter.FRAMES_STALE);
-    } else if (!model.guard().isSane(frame.parameters())) {
+    } else if (!model.guard().isSane(frame.offset(), frame.parameters())) {
       model.counters().increment(LearnerCounter.FRAMES_INSANE);
     } else {
       Kernels.axpy(-1, frame.parameters(), model.theta(), taken);

@@ -83,11 +83,11 @@ public final class PushProtocol implements GossipProtocol {
         push.fixWeight(overwrites ? 1 : model.weightOf(push.metadata()));
         ParameterView lent = frame.lentParameters();
         // Invalid parameters are rejected and counted when their own frame arrives.
-        if (lent != null && lent.length() == model.parameters() && model.guard().isSane(lent)) {
+        if (lent != null && lent.length() == model.parameters() && model.guard().isSane(0, lent)) {
           mix(push, frame.source(), 0, lent, replacing);
         }
       }
-    } else if (model.guard().isSane(frame.parameters())) {
+    } else if (model.guard().isSane(frame.offset(), frame.parameters())) {
       mix(push, frame.source(), frame.offset(), frame.parameters(), replacing);
     } else {
       counters.increment(LearnerCounter.FRAMES_INSANE);

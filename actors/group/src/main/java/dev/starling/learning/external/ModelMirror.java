@@ -331,7 +331,7 @@ public final class ModelMirror implements AutoCloseable {
       int end = Math.min(to, start - start % BLOCK + CHUNK);
       earlier.copyFrom(0, view.wrap(theta, start, end - start));
       view.wrap(queue.values(), queue.position(record) + start - from, end - start);
-      isSuspect |= !guard.isSane(view);
+      isSuspect |= !guard.isSane(start, view);
       theta.copyFrom(start, view);
       for (long later = applied; later < inbox.written(); later++) {
         replay(later, start, end);
