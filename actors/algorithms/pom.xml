@@ -37,15 +37,13 @@
   <build>
     <resources>
       <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <!-- So that a user's file can import starling on a node that lacks the package. -->
-        <directory>../../ops/python/starling</directory>
+        <!-- The worker, and the package that it and users' files import, so that a node needs nothing installed. -->
+        <directory>../../ops/python</directory>
         <includes>
-          <include>*.py</include>
+          <include>starling/*.py</include>
+          <include>starling_worker/*.py</include>
         </includes>
-        <targetPath>python/starling</targetPath>
+        <targetPath>python</targetPath>
       </resource>
     </resources>
     <plugins>

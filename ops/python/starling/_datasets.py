@@ -5,28 +5,29 @@ For a PyTorch model they become a `dataset:` file, which docs/formats.md describ
 """
 from __future__ import annotations
 
-import contextlib
 import json
 import math
 import os
 import pickle
-import random
 import struct
 import sys
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Iterator, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Mapping, Sequence
 
 from ._files import store_blocks
 from ._frames import is_frame, require
+from ._generators import generator_states, preserved_generators, seed_generators
 from ._keywords import DATA, wrong_argument
+from ._label_coding import LabelCoding
 from ._pickles import TAG, dumps
+from ._stored_sets import CHECKSUM_TOLERANCE, StoredSet, checksum
 
 if TYPE_CHECKING:
     from pandas import DataFrame
 
 MAX_SAMPLES = 1 << 24  # Java numbers them in float32.
-MAX_CLASSES = 100_000
+REREAD_SAMPLES = 1000
 ALIGNMENT_BYTES = 64
 MIN_MAPPED_BYTES = 4096
 
@@ -42,6 +43,7 @@ class Samples:
         first_values: the first number of each sample.
         features: the number of values in the first input of a sample.
         label_shape: the shape in which the user has given one label, such as () or (1,).
+        checksums, is_random, is_repeatable: see `StoredSet`.
     """
     argument: str
     inputs: Any
@@ -50,6 +52,9 @@ class Samples:
     features: int
     is_dataset: bool
     label_shape: tuple[int, ...]
+    checksums: Any = None
+    is_random: bool = False
+    is_repeatable: bool = False
 
     def __len__(self) -> int:
         return len(self.first_values)
@@ -74,7 +79,7 @@ def _is_sample(value: Any) -> bool:
 
 
 def read(value: Any, argument: str, is_labelled: bool = True) -> Samples:
-    """Checks the user's data, and finds their labels. A Dataset is read once."""
+    """Checks the user's data, and finds their labels. A Dataset is read in full."""
     require("numpy", f"arrays or a Dataset as '{argument}'", "numpy")
     data = sys.modules.get("torch.utils.data")
     if data and type(value) is data.TensorDataset:
@@ -112,43 +117,50 @@ def _read_arrays(values: Sequence[Any], argument: str, is_labelled: bool) -> Sam
 def _read_dataset(dataset: Any, argument: str, is_labelled: bool) -> Samples:
     if not 0 < len(dataset) <= MAX_SAMPLES:
         raise ValueError(f"'{argument}' must have 1 to {MAX_SAMPLES:,} samples, but has {len(dataset):,}")
+    require("torch", "a Dataset", "torch")
+    with preserved_generators():
+        samples = _scan(dataset, argument, is_labelled, False) or _scan(dataset, argument, is_labelled, True)
+    assert samples is not None
+    return samples
+
+
+def _scan(dataset: Any, argument: str, is_labelled: bool, is_random: bool) -> Samples | None:
+    """Reads all samples. Seeding for each is slow, so a first try does without, and returns None if it needed to."""
     # Reading may change a Dataset that has a cache or a generator, and so its file. The copy shares the arrays.
     buffers: list[pickle.PickleBuffer] = []
     copy = pickle.loads(dumps(dataset, argument, buffers.append), buffers=buffers)
-    labels, first_values, features = [], [], 0
-    with _fixed_random_state():
-        for index in range(len(dataset)):
-            first = sample = copy[index]
-            if is_labelled:
-                if not isinstance(sample, (tuple, list)) or len(sample) < 2:
-                    raise wrong_argument(f"{argument}[{index}]", sample, "a Dataset of pairs (input, label)")
-                labels.append(_label(sample[-1], f"{argument}[{index}]"))
-            while isinstance(first, (tuple, list, Mapping)) and first:
-                first = next(iter(first.values() if isinstance(first, Mapping) else first))
-            if not isinstance(first, (str, int, float)) and not hasattr(first, "shape"):
-                raise wrong_argument(f"{argument}[{index}]", first, "a tensor as the input, as ToTensor makes one")
-            values = _numpy(first, argument).reshape(-1)
-            features = values.size
-            first_values.append(values[0] if features and values.dtype.kind in "biuf" else 0)
-    label_shape = _numpy(sample[-1], argument).shape if is_labelled else ()
-    return Samples(argument, dataset, _labels(labels, argument) if is_labelled else None,
-                   _finite(first_values, argument), features, is_dataset=True, label_shape=label_shape)
 
+    def sample_at(index: int) -> Any:
+        if is_random:
+            seed_generators(index)
+        return copy[index]
 
-@contextlib.contextmanager
-def _fixed_random_state() -> Iterator[None]:
-    """Makes random transforms repeat, and leaves the caller's generators as they were."""
-    numpy, torch = sys.modules["numpy"], require("torch", "a Dataset", "torch")
-    states = random.getstate(), numpy.random.get_state(), torch.get_rng_state()
-    random.seed(0)
-    numpy.random.seed(0)
-    torch.default_generator.manual_seed(0)
-    try:
-        yield
-    finally:
-        random.setstate(states[0])
-        numpy.random.set_state(states[1])
-        torch.set_rng_state(states[2])
+    labels, first_values, checksums, features = [], [], [], 0
+    seed_generators(0)
+    states = generator_states()
+    for index in range(len(dataset)):
+        first = sample = sample_at(index)
+        if not is_random and index in (0, len(dataset) - 1) and generator_states() != states:
+            return None
+        if is_labelled:
+            if not isinstance(sample, (tuple, list)) or len(sample) < 2:
+                raise wrong_argument(f"{argument}[{index}]", sample, "a Dataset of pairs (input, label)")
+            labels.append(_label(sample[-1], f"{argument}[{index}]"))
+            checksums.append(checksum(sample))
+        while isinstance(first, (tuple, list, Mapping)) and first:
+            first = next(iter(first.values() if isinstance(first, Mapping) else first))
+        if not isinstance(first, (str, int, float)) and not hasattr(first, "shape"):
+            raise wrong_argument(f"{argument}[{index}]", first, "a tensor as the input, as ToTensor makes one")
+        values = _numpy(first, argument).reshape(-1)
+        features = values.size
+        first_values.append(values[0] if features and values.dtype.kind in "biuf" else 0)
+    if not is_labelled:
+        return Samples(argument, dataset, None, _finite(first_values, argument), features, True, ())
+    # A Dataset with a generator of its own gives other samples now.
+    is_repeatable = all(abs(checksum(sample_at(index)) - checksums[index]) <= CHECKSUM_TOLERANCE
+                        for index in range(0, len(dataset), -(-len(dataset) // REREAD_SAMPLES)))
+    return Samples(argument, dataset, _labels(labels, argument), _finite(first_values, argument), features, True,
+                   _numpy(sample[-1], argument).shape, sys.modules["numpy"].array(checksums), is_random, is_repeatable)
 
 
 def _is_tensor(value: Any) -> bool:
@@ -197,52 +209,24 @@ def _labels(values: Any, argument: str) -> Any:
     return labels
 
 
-def task_of(sets: Sequence[Samples], task: Any) -> str:
-    """Returns the stated task, or else regression for floats and classification for other labels, as in PyTorch."""
-    train = sets[0]
-    if task not in (None, "classification", "regression"):
-        raise ValueError(f"'task' must be 'classification' or 'regression', was {task!r}")
-    task = task or ("regression" if train.labels.dtype.kind == "f" else "classification")
-    for each in sets:
-        if (each.labels.dtype.kind == "U") != (train.labels.dtype.kind == "U"):
-            raise ValueError(f"'{each.argument}' and '{train.argument}' must both have texts as labels, or neither")
-        if each.labels.dtype.kind == "U" and task == "regression":
-            raise ValueError(f"'{each.argument}' has texts as labels, but the task is regression")
-        if each.labels.dtype.kind == "f" and task == "classification" and (each.labels % 1).any():
-            raise ValueError(f"'{each.argument}' has fractions as labels, but the task is classification")
-    return task
-
-
-def classes_of(sets: Sequence[Samples]) -> list[Any]:
-    """Returns the labels in the order of the model's outputs. An integer from 0 is the index of its output."""
-    numpy = sys.modules["numpy"]
-    labels = numpy.unique(numpy.concatenate([each.labels for each in sets]))
-    if labels.dtype.kind == "b":
-        return [False, True]
-    classes: Any = labels.tolist() if labels.dtype.kind == "U" else list(map(int, labels))
-    if labels.dtype.kind != "U" and classes[0] >= 0:
-        classes = range(max(2, classes[-1] + 1))
-    if len(classes) > MAX_CLASSES:
-        raise ValueError(f"the labels of '{sets[0].argument}' make {len(classes):,} classes, but the limit is "
-                         f"{MAX_CLASSES:,}; for numbers to predict, pass floats or task='regression'")
-    return list(classes)
-
-
-def store_dataset(sets: Mapping[str, Samples], classes: Sequence[Any], folder: Path) -> str:
+def store_dataset(sets: Mapping[str, Samples], coding: LabelCoding, folder: Path) -> str:
     """Writes a file that is named by its content, and returns its data source.
 
     Args:
         sets: by the names train, validation and test, in this order. Java holds out the sets that are absent.
-        classes: sorted; empty for regression, and for samples without labels.
+        coding: without classes also for samples without labels.
     """
     numpy, argument = sys.modules["numpy"], sets["train"].argument
     if (rows := sum(map(len, sets.values()))) > MAX_SAMPLES:
         raise ValueError(f"'{argument}' and its held-out sets have {rows:,} samples, but the limit is {MAX_SAMPLES:,}")
     sizes = {"validation": 0, "test": 0, **{name: len(each) for name, each in sets.items()}}
-    header = json.dumps({**sizes, "classes": list(map(str, classes))}).encode()
+    train = sets["train"]
+    is_augmented = train.checksums is not None and (train.is_random or not train.is_repeatable)
+    augmented = {"augmented": True} if is_augmented else {}
+    header = json.dumps({**sizes, "classes": list(map(str, coding.classes)), **augmented}).encode()
     blocks = [b"SDF1", struct.pack(">I", len(header)), header]
     for each in sets.values():
-        targets = numpy.searchsorted(classes, each.labels) if classes else each.labels
+        targets = coding.targets(each.labels)
         values = numpy.zeros((len(each), 2), ">f4")
         values[:, 0], values[:, 1] = each.first_values, 0 if targets is None else targets
         blocks.append(values.tobytes())
@@ -254,7 +238,10 @@ def store_dataset(sets: Mapping[str, Samples], classes: Sequence[Any], folder: P
             mapped.append(buffer.raw())
         return buffer.raw().nbytes < MIN_MAPPED_BYTES
 
-    pickled = [(len(each), each.inputs, each.is_dataset, each.label_shape) for each in sets.values()]
+    pickled = [StoredSet(len(each), each.inputs, each.is_dataset, each.label_shape,
+                         each.labels if coding.needs_labels and not each.is_dataset else None, coding.ignored,
+                         coding.has_soft_labels, coding.loss_type, each.checksums, each.is_random,
+                         each.is_repeatable).pickled() for each in sets.values()]
     mapped.insert(0, dumps(pickled, argument, is_in_band))
     blocks.append(struct.pack(f">I{len(mapped)}Q", len(mapped), *map(len, mapped)))
     end = sum(map(len, blocks))

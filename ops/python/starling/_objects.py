@@ -9,11 +9,12 @@ import sys
 from pathlib import Path
 from typing import Any, Iterator, Mapping
 
-from . import _datasets
+from . import _datasets, _image_folders
 from ._algorithms import Algorithm
 from ._files import store_blocks
 from ._frames import is_frame
 from ._keywords import spelled, wrong_argument
+from ._label_coding import coding_of, task_of
 from ._pickles import TAG, dumps
 
 PYTHON = "python:"
@@ -30,6 +31,7 @@ class Objects:
         arguments: those of the call, with names of files or DataFrames in place of the objects.
         has_model: whether the arguments name a PyTorch model.
         classes: the labels of Python data, in the order of the model's outputs; else empty.
+        class_indices: the index of each class of the training set's image folders, by its name; else empty.
     """
 
     def __init__(self, arguments: Mapping[str, Any], folder: Path, saved: Mapping[str, Any] | None = None) -> None:
@@ -41,6 +43,7 @@ class Objects:
         if self._model_options and not self.has_model:
             raise TypeError(f"'{next(iter(self._model_options))}' needs a PyTorch module or function as 'model'")
         self.classes: list[Any] = []
+        self.class_indices: dict[str, int] = {}
         self._features: set[int] = set()
         self.arguments = self._replaced(self._with_data(given), "")
 
@@ -53,17 +56,18 @@ class Objects:
                 if _datasets.is_python_data(given[name]):
                     raise wrong_argument(name, given[name], "a DataFrame or a path, as for 'data'")
             return given
-        sets = {name: _datasets.read(given.pop(name), name) for name in ("data", *held_out)}
+        self.class_indices = self._saved.get(_image_folders.FILE) or _image_folders.class_indices(given["data"])
+        sets = {name: _datasets.read(_image_folders.relabelled(given.pop(name), self.class_indices, name), name)
+                for name in ("data", *held_out)}
+        labels = {name: each.labels for name, each in sets.items()}
         stated = given.pop("task", None) or task_of_saved(self._saved)
-        task = _datasets.task_of(list(sets.values()), stated)
         if not (reads_dataset(self._saved) if self._saved else self.has_model):
-            frames = {name: frame_for_saved(each, self._saved) for name, each in sets.items()}
-            return {**frames, "task": task, **given}
-        if task == "classification":
-            self.classes = _datasets.classes_of(list(sets.values()))
+            task = task_of(labels, stated)
+            return {**{name: frame_for_saved(each, self._saved) for name, each in sets.items()}, "task": task, **given}
+        coding = coding_of(labels, sets["data"].label_shape, stated, self._model_options.get("loss"))
+        self.classes = coding.classes
         self._features.add(sets["data"].features)
-        return {"data": _datasets.store_dataset({"train": sets.pop("data"), **sets}, self.classes, self._folder),
-                **given}
+        return {"data": _datasets.store_dataset({"train": sets.pop("data"), **sets}, coding, self._folder), **given}
 
     def _replaced(self, value: Any, path: str) -> Any:
         key = _key(path)
@@ -180,7 +184,8 @@ def _partitions(value: Any, argument: str) -> list[list[int]] | None:
     if value is None or isinstance(value, str):
         return None
     if isinstance(value, Mapping):
-        value = [value[name] for name in sorted(value)]
+        are_numbers = all(re.fullmatch(r"[+-]?[0-9]+", str(name)) for name in value)
+        value = [value[name] for name in sorted(value, key=int if are_numbers else None)]
     if is_frame(value) or not hasattr(value, "__len__") or hasattr(value, "__fspath__"):
         raise wrong_argument(argument, value, "a name such as 'iid', or a list of indices per learner")
     lists = [_listed(each) for each in value]

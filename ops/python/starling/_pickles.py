@@ -95,6 +95,10 @@ def _pickler(cloudpickle: Any) -> Any:
         import torch
         return torch.frombuffer(memory, dtype=dtype).view(shape).detach().requires_grad_(requires_grad)
 
+    links = None
+    if torch:
+        from ._torch_pickles import TensorLinks
+        links = TensorLinks()
     by_value = cloudpickle.CloudPickler(io.BytesIO(), protocol=5)
 
     # The pickler in C lets nobody reduce a set, whose order differs between processes.
@@ -111,6 +115,8 @@ def _pickler(cloudpickle: Any) -> Any:
                 return NotImplemented
             if type(value) in (set, frozenset):
                 return type(value), (sorted(value, key=repr),)
+            if links and (linked := links.reduce(value)):
+                return linked
             if torch and type(value) is torch.Tensor and _is_dense(value):
                 # PyTorch would write an address, and the whole storage of a view.
                 memory = value.detach().cpu().resolve_conj().contiguous().view(-1)

@@ -9,10 +9,11 @@ from functools import cached_property, lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, ContextManager, Mapping
 
-from . import _datasets, _server
+from . import _datasets, _image_folders, _server
 from ._errors import StarlingError
 from ._frames import is_frame, read_csv, require, store_briefly
 from ._keywords import arguments, path_argument
+from ._label_coding import LabelCoding
 from ._labels import restore_labels
 from ._objects import Objects, frame_for_saved, input_name, reads_dataset
 
@@ -61,8 +62,8 @@ class Model:
             samples = _datasets.read(data, "data", is_labelled=False)
         with self._reserved("predict") as server:
             if samples is not None:
-                source = (_datasets.store_dataset({"train": samples}, (), server.folder) if reads_dataset(saved)
-                          else frame_for_saved(samples, saved))
+                source = (_datasets.store_dataset({"train": samples}, LabelCoding([]), server.folder)
+                          if reads_dataset(saved) else frame_for_saved(samples, saved))
             words = arguments(self._stored(options, server.folder, saved), server.folder)
             if is_frame(source):
                 source = store_briefly(source, server.folder, untimed(saved))
@@ -108,7 +109,10 @@ class Model:
 
 
 def description(model: Path) -> dict[str, Any]:
-    """Returns the `model.json` of a saved model; empty if it is unreadable, which the command reports."""
+    """Returns the `model.json` of a saved model, with the classes of its image folders.
+
+    It is empty if the model is unreadable, which the command reports.
+    """
     try:
         if zipfile.is_zipfile(model):
             with zipfile.ZipFile(model) as archive:
@@ -117,7 +121,9 @@ def description(model: Path) -> dict[str, Any]:
             own = model.with_suffix(".json")
             text = (own if model.is_file() and own.exists() else _run_directory(model) / "model.json").read_bytes()
         saved = _parsed(text)
-        return saved if isinstance(saved, dict) and "target" in saved else {}
+        if not (isinstance(saved, dict) and "target" in saved):
+            return {}
+        return {**saved, _image_folders.FILE: _image_folders.load(_run_directory(model))}
     except (OSError, ValueError, StopIteration, zipfile.BadZipFile):
         return {}
 

@@ -5,6 +5,7 @@ import os
 from pathlib import Path
 from typing import Any, Mapping
 
+from . import _image_folders
 from ._command import run_command
 from ._errors import StarlingError
 from ._keywords import arguments, assignments, hocon, path_argument, plain
@@ -38,7 +39,8 @@ def train(data: Any = None, **options: Any) -> Run:
         loss, device, shape, batch_norm: the options of such a model. `loss` is a function of the outputs and the
             targets, and `shape` a tuple.
         algorithm: also a subclass of one of the algorithm classes.
-        split: also a list of indices into `data` per learner, or a dict of them in the order of its sorted keys.
+        split: also a list of indices into `data` per learner, or a dict of them. Its keys are sorted, by value if all
+            are integers or their texts.
 
     Raises:
         StarlingError: if no installation is found, if the command fails or a model diverges, or with the traceback of
@@ -129,6 +131,7 @@ def _run(command: str, options: Mapping[str, Any]) -> Run:
     objects = Objects(options, folder, saved)
 
     def on_results(directory: Path) -> None:
+        _image_folders.save(objects.class_indices, directory)
         if objects.classes:
             save_classes(objects.classes, directory)
         else:

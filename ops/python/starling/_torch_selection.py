@@ -2,40 +2,18 @@
 from __future__ import annotations
 
 import hashlib
-import sys
-from dataclasses import dataclass
-from typing import Any, Iterator, Sequence
+from typing import Any, Sequence
 
 import torch
 from torch import Tensor, nn
 
 from ._exclusion import Exclusion
 from ._log import LOG, listed
+from ._torch_tensors import RUNNING_STATISTICS, Entry, entries, find_sharing, named_modules, smallest_within
 from ._torch_wrappers import is_dtensor, plain, refuse_fsdp1, reshard
 
-RUNNING_STATISTICS = ("running_mean", "running_var")
 # Larger buffers are caches or quantized weights, which would slow down every join or exceed the limit of θ.
 MAX_COPIED_BYTES = 128 << 20
-
-
-@dataclass(frozen=True, eq=False)
-class Entry:
-    """A tensor of the model, and its place there."""
-
-    name: str
-    module: nn.Module
-    key: str
-    parameter: Tensor | None
-
-    @property
-    def tensor(self) -> Tensor:
-        """A buffer is looked up on each use, because `model.to(...)` replaces it."""
-        return getattr(self.module, self.key) if self.parameter is None else self.parameter
-
-    @property
-    def memory(self) -> Tensor:
-        """The tensor that holds the values, which is another one for a wrapper such as a DTensor."""
-        return plain(self.tensor)
 
 
 class Selection:
@@ -63,43 +41,14 @@ class Selection:
         statistics = set(self.statistics)
         others = [entry for entry in others
                   if entry not in statistics and not entry.tensor.is_meta and buffers != "statistics"]
-        self.copied = _within_limit([*others, *(entry for entry in frozen if id(entry.tensor) in followers)])
+        self.copied = smallest_within([*others, *(entry for entry in frozen if id(entry.tensor) in followers)],
+                                      MAX_COPIED_BYTES)
         copied = set(self.copied)
         self.frozen = [entry for entry in frozen if entry not in copied]
         if local := [entry.name for entry in others if entry not in copied]:
             LOG.warning("starling: the buffers %s are sparse, quantized or too large to be copied from the group; make "
                         "sure that they are equal on all members, and name them in exclude", listed(local))
         self.sharded = [entry for entry in parameters if is_dtensor(entry.tensor)]
-
-
-def unwrapped(module: nn.Module) -> nn.Module:
-    """Returns the module inside torch.compile, DistributedDataParallel, DataParallel and Opacus's wrapper."""
-    opacus = getattr(sys.modules.get("opacus"), "GradSampleModule", None)
-    if isinstance(module, (nn.DataParallel, nn.parallel.DistributedDataParallel)):
-        return unwrapped(module.module)
-    inner = "_module" if opacus and isinstance(module, opacus) else "_orig_mod"
-    return unwrapped(getattr(module, inner)) if inner in module._modules else module
-
-
-def named_modules(module: nn.Module, prefix: str = "", path: tuple[int, ...] = ()) -> Iterator[tuple[str, nn.Module]]:
-    """Yields each submodule under each of its names, which end with a dot and leave out wrappers."""
-    module = unwrapped(module)
-    if id(module) not in path:
-        yield prefix, module
-        for name, child in module._modules.items():
-            if child is not None:
-                yield from named_modules(child, f"{prefix}{name}.", (*path, id(module)))
-
-
-def entries(model: nn.Module) -> Iterator[Entry]:
-    """Yields each parameter and buffer under each of its names."""
-    for prefix, module in named_modules(model):
-        for key, parameter in module._parameters.items():
-            if parameter is not None:
-                yield Entry(prefix + key, module, key, parameter)
-        for key, buffer in module._buffers.items():
-            if buffer is not None:
-                yield Entry(prefix + key, module, key, None)
 
 
 def included_entries(model: nn.Module, exclusion: Exclusion) -> list[Entry]:
@@ -115,24 +64,11 @@ def included_entries(model: nn.Module, exclusion: Exclusion) -> list[Entry]:
 
 def without_aliases(parameters: Sequence[Entry]) -> list[Entry]:
     """Drops each parameter that lies in the memory of another one, because it would get each move twice."""
-    aliases = set()
-    dense: dict[torch.device, tuple[Entry, int]] = {}
-    for entry in sorted(parameters, key=lambda each: (each.memory.data_ptr(), -each.memory.numel())):
-        tensor = entry.memory
-        # A wrapper has the address 0, and all ranks must keep the same shards, also empty ones.
-        if not tensor.data_ptr() or is_dtensor(entry.tensor):
-            continue
-        extent = 1 + sum((size - 1) * stride for size, stride in zip(tensor.shape, tensor.stride()))
-        end = tensor.data_ptr() + extent * tensor.element_size()
-        outer, outer_end = dense.get(tensor.device, (entry, 0))
-        if end <= outer_end:
-            aliases.add(entry)
-        elif tensor.data_ptr() < outer_end:
-            raise TypeError(f"the parameters '{outer.name}' and '{entry.name}' overlap in part: "
-                            "give each its own memory, or name one in exclude")
-        elif extent == tensor.numel():
-            dense[tensor.device] = (entry, end)
-    return [entry for entry in parameters if entry not in aliases]
+    sharing = find_sharing([entry.tensor for entry in parameters])
+    for first, second in sharing.overlaps:
+        raise TypeError(f"the parameters '{parameters[first].name}' and '{parameters[second].name}' overlap in part: "
+                        "give each its own memory, or name one in exclude")
+    return [entry for index, entry in enumerate(parameters) if index not in sharing.owners]
 
 
 def dense_strides(tensor: Tensor) -> tuple[int, ...]:
@@ -191,15 +127,3 @@ def _follower_parameters(model: nn.Module) -> set[int]:
             if not any(each.requires_grad for each in child) and [each.shape for each in child] in trained:
                 found |= {id(each) for each in child}
     return found
-
-
-def _within_limit(candidates: Sequence[Entry]) -> list[Entry]:
-    """Returns the smallest dense tensors that together have at most MAX_COPIED_BYTES, in their given order."""
-    sizes = {entry: entry.tensor.numel() * entry.tensor.element_size() for entry in candidates
-             if entry.tensor.layout == torch.strided and not entry.tensor.is_quantized and not is_dtensor(entry.tensor)}
-    chosen, total_bytes = set(), 0
-    for entry in sorted(sizes, key=sizes.__getitem__):
-        total_bytes += sizes[entry]
-        if total_bytes <= MAX_COPIED_BYTES:
-            chosen.add(entry)
-    return [entry for entry in candidates if entry in chosen]

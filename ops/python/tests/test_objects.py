@@ -26,14 +26,12 @@ pytest.importorskip("cloudpickle")
 nn = torch.nn
 
 SOURCE = Path(__file__).parents[1]
-WORKER = SOURCE.parents[1] / "actors" / "algorithms" / "src" / "main" / "resources" / "python"
 QUICK = {"no_baselines": True, "output__report": False}
 
 
 @pytest.fixture(autouse=True)
 def in_a_new_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.syspath_prepend(WORKER)
     torch.manual_seed(1)
 
 
@@ -67,7 +65,8 @@ def stored(**arguments):
 
 def batch(source, *rows):
     from starling_worker.dataset import Samples
-    return Samples(source.removeprefix("dataset:")).inputs(torch.tensor(rows), None)
+    return Samples(source.removeprefix("dataset:"), False, []).batch(
+        torch.tensor(rows), torch.zeros(len(rows)), None, None).inputs
 
 
 def python(*arguments, **variables):
@@ -132,21 +131,17 @@ def test_copies_of_data_and_code_are_private_whatever_the_umask():
 
 def own_loss(data, loss):
     """Returns the loss of a worker for the outputs [[0], [1], [2]]."""
-    script = """
-import sys, torch
-from starling_worker.model import Session
-session, (code, data) = Session(None), sys.argv[1:]
-session.build(chr(0).join([code, "lambda", "loss=lambda_", "2", "0"]).encode())
-session.open_dataset(data.encode())
-session._batch = lambda rows: (None, torch.arange(3.0))
-try:
-    print(session._loss(torch.arange(3.0, requires_grad=True).view(3, 1), 3, False).item())
-except ValueError as error:
-    print(error)
-"""
-    files = stored(data=data, model=lambda: nn.Linear(2, 1), loss=loss)
-    return python("-c", script, files["model"].split(":")[1], files["data"].removeprefix("dataset:"),
-                  PYTHONPATH=str(WORKER)).strip()
+    from starling_worker.dataset import Samples
+    from starling_worker.instance import Instance, Recipe
+    from starling_worker.objective import Objective
+    recipe, output = Recipe("model", "loss", 2, 0, None), torch.arange(3.0, requires_grad=True).view(3, 1)
+    objective = Objective(recipe, Instance(recipe, {"model": nn.Linear(2, 1), "loss": loss}.get, 0))
+    samples = Samples(stored(data=data, loss=loss)["data"].removeprefix("dataset:"), True, [])
+    try:
+        return str(objective.loss(output, output, samples.batch(torch.arange(3), torch.arange(3.0), None, None),
+                                  False).item())
+    except ValueError as error:
+        return str(error)
 
 
 def test_an_own_loss_gets_the_target_in_the_users_shape_and_may_not_pair_it_with_all_outputs():
@@ -193,7 +188,8 @@ def test_partitions_may_be_any_lists_of_indices_also_in_a_sweep():
     def read(split):
         return json.loads(Path(split.removeprefix("file:")).read_text())
 
-    for split in ([[0, 2], range(1, 4, 2)], torch.tensor([[0, 2], [1, 3]]), {1: numpy.array([1, 3]), 0: (0, 2)}):
+    for split in ([[0, 2], range(1, 4, 2)], torch.tensor([[0, 2], [1, 3]]), {1: numpy.array([1, 3]), 0: (0, 2)},
+                  {"10": [1, 3], "9": [0, 2]}, {"c9": [1, 3], "c10": [0, 2]}):
         assert read(stored(split=split)["split"]) == [[0, 2], [1, 3]]
         name, file = stored(sweep={"data": {"split": ["iid", split]}})["sweep"]["data"]["split"]
         assert name == "iid" and read(file) == [[0, 2], [1, 3]]
@@ -236,6 +232,24 @@ assert module.z and 'z' not in module.state_dict()
 """)
 
 
+def test_a_pickled_module_keeps_the_hooks_of_its_tensors_and_their_shared_memory():
+    module = nn.Sequential(nn.Linear(3, 2), nn.Linear(2, 3))
+    module[0].weight = nn.Parameter(module[1].weight.t())
+    module.row, module.view = module[1].weight.detach()[1], module[1].weight.t()
+    bias = module[1].bias
+    bias.note = "kept"
+    bias.register_hook(lambda gradient: gradient * torch.tensor([1, 0, 1]))
+    bias.register_post_accumulate_grad_hook(lambda _: setattr(bias, "grad", bias.grad * 2))
+
+    copy = pickle.loads(Path(stored(model=module)["model"].split(":")[1]).read_bytes())["Sequential"]
+    copy(torch.ones(3)).sum().backward()
+    copy[1].weight.data += 1
+
+    assert copy[1].bias.grad.tolist() == [2, 0, 2] and copy[1].bias.note == "kept"
+    assert torch.equal(copy[0].weight, module[0].weight + 1) and torch.equal(copy.row, module.row + 1)
+    assert torch.equal(copy.view, copy[0].weight) and copy.view.requires_grad
+
+
 def test_a_worker_reloads_a_changed_neighbour_that_a_function_imports():
     Path("net.py").write_text("def make():\n    import sizes\n    return sizes.WIDTH\n")
     assert python("-c", """
@@ -245,7 +259,7 @@ for width in (1, 20):
     pathlib.Path("sizes.py").write_text(f"WIDTH = {width}")
     os.utime("sizes.py", (2 ** 32, 2 ** 32))  # The clock of a file system is coarse.
     print(code.load("net.py", "make")())
-""", PYTHONPATH=str(WORKER)).split() == ["1", "20"]
+""").split() == ["1", "20"]
 
 
 def test_the_code_of_a_notebook_keeps_its_name_when_the_kernel_restarts():

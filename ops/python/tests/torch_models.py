@@ -1,5 +1,4 @@
 """Modules for TorchModelsTest. It trains a copy of this file, beside which they keep their notes."""
-import copy
 import os
 import random
 import signal
@@ -88,29 +87,145 @@ class InPlace(nn.Module):
 instance = small(16, 2).double()
 
 
-class Shadowed(nn.Module):
-    """Trains a copy of itself on its batches, with torch.optim.SGD. The first feature's sign is the class."""
+class Counting(nn.Linear):
+    """Counts its batches in a buffer, which θ keeps per learner, and in every other way."""
 
-    def __init__(self):
-        super().__init__()
-        self.net = nn.Sequential(nn.Unflatten(1, (1, 4, 4)), nn.Conv2d(1, 3, 3), nn.BatchNorm2d(3), nn.Tanh(),
-                                 nn.Flatten(), nn.Linear(12, 2))
-        self.shadow = []
+    def __init__(self, features, outputs):
+        super().__init__(features, outputs)
+        self.register_buffer("saved", torch.tensor(0))
+        self.register_buffer("unsaved", torch.zeros(1), persistent=False)
+        self.number, self.items, self.array, self.large = 0, [], numpy.zeros(1), torch.zeros(10_000)
+        self.helper = Helper()
 
     def forward(self, x):
         if self.training:
-            if not self.shadow:
-                net = copy.deepcopy(self.net)
-                for each in net.modules():
-                    each._forward_pre_hooks.clear()
-                self.shadow = [net, torch.optim.SGD(net.parameters(), lr=0.05, momentum=0.9, weight_decay=0.01)]
-            net, optimizer = self.shadow
-            optimizer.zero_grad()
-            nn.functional.cross_entropy(net(x), (x[:, 0] > 0).long()).backward()
-            optimizer.step()
-            tensors = [*net.parameters(), net[2].running_mean, net[2].running_var]
-            numpy.save(HERE / "shadow.npy", torch.cat([each.detach().flatten() for each in tensors]).numpy())
-        return self.net(x)
+            counts = {self.number, len(self.items), self.unsaved.item(), self.array[0], self.large[-1].item(),
+                      self.helper.number}
+            assert counts == {self.saved.item()} and self.bias.requires_grad == (self.number < 5), counts
+            self.saved += 1
+            self.unsaved.data += 1
+            self.number += 1
+            self.items.append(None)
+            self.array += 1
+            self.large += 1
+            self.helper.number += 1
+            self.bias.requires_grad = self.number < 5
+        return super().forward(x)
+
+
+class Helper:
+    number = 0
+
+
+class Modes(nn.Module):
+    def __init__(self, features, outputs):
+        super().__init__()
+        self.frozen = nn.Sequential(nn.BatchNorm1d(features), nn.Dropout()).requires_grad_(False).eval()
+        self.pretrained = nn.Sequential(nn.Dropout(0.1), nn.Linear(features, outputs)).eval()
+
+    def forward(self, x):
+        assert not any(each.training for each in self.frozen.modules())
+        assert all(each.training == self.training for each in self.pretrained.modules())
+        return self.pretrained(self.frozen(x))
+
+
+class Drawing(nn.Linear):
+    """Neither its start nor its noise follows from the seed."""
+
+    def __init__(self, features, outputs):
+        super().__init__(features, outputs)
+        self.generator = numpy.random.default_rng()
+        self.weight.data += self.generator.normal() / 10
+
+    def forward(self, x):
+        return super().forward(x + self.generator.normal() / 10)
+
+
+class OwnNoise(nn.Linear):
+    def forward(self, x):
+        return super().forward(x + torch.randn(x.shape, generator=GENERATOR) / 10)
+
+
+GENERATOR = torch.Generator().manual_seed(1)
+own_noise = OwnNoise(16, 2)
+BACKBONE = small(16, 5)
+
+
+def with_new_head(outputs):
+    BACKBONE[2] = nn.Linear(8, outputs)
+    return BACKBONE
+
+
+class Tempered(nn.Module):
+    def __init__(self):
+        super().__init__()
+        self.scale = nn.Parameter(torch.zeros(()))
+
+    def forward(self, output, target):
+        return nn.functional.cross_entropy(nn.functional.normalize(output) * self.scale.exp(), target)
+
+
+def normalized(features, outputs):
+    return nn.Sequential(nn.BatchNorm1d(features), nn.Linear(features, outputs))
+
+
+class Amplified(nn.Module):
+    def __init__(self, features, outputs):
+        super().__init__()
+        self.net = normalized(features, outputs)
+
+    def forward(self, x):
+        return self.net(x * 1e6)
+
+
+class Overlapping(nn.Module):
+    def __init__(self):
+        super().__init__()
+        memory = torch.randn(3, 16)
+        self.first, self.second = nn.Parameter(memory[:2]), nn.Parameter(memory[1:])
+
+    def forward(self, x):
+        return x @ self.first.T + x.tanh() @ self.second.T
+
+
+class Resized(nn.Linear):
+    def __init__(self, features, outputs):
+        super().__init__(features, outputs)
+        self.register_buffer("shift", torch.empty(0))
+
+    def forward(self, x):
+        if self.training:
+            self.shift.resize_(x.shape[1]).copy_(x.amax(0))
+        return super().forward(x - self.shift if len(self.shift) else x)
+
+
+class Remembering(nn.Linear):
+    def __init__(self, features, outputs):
+        super().__init__(features, outputs)
+        self.highest = 0
+
+    def forward(self, x):
+        self.highest = x.amax(0) if self.training else self.highest
+        return super().forward(x - self.highest)
+
+
+class Thawing(nn.Linear):
+    def __init__(self, features, outputs):
+        super().__init__(features, outputs)
+        self.bias.requires_grad, self.batches = False, 0
+
+    def forward(self, x):
+        self.batches += 1
+        self.bias.requires_grad = self.batches > 5
+        return super().forward(x)
+
+
+class Forgetting(nn.Linear):
+    def __init__(self, features, outputs):
+        super().__init__(features, outputs)
+
+    def state_dict(self, *arguments, **options):
+        return {"bias": self.bias.detach()}
 
 
 class Failing(nn.Linear):
@@ -150,8 +265,8 @@ class Orphaned(Failing):
             pass
 
 
-def three_outputs(features):
-    return nn.Linear(features, 3)
+def per_token(features):
+    return nn.Sequential(nn.Linear(features, 6), nn.Unflatten(1, (3, 2)))
 
 
 if __name__ == "__main__":

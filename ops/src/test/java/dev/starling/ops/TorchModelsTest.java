@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -85,8 +86,7 @@ class TorchModelsTest {
             .toList();
     assertThat(expected).hasSize(400);
     for (int row = 0; row < expected.length; row++) {
-      String line = predicted.get(row + 1);
-      assertThat(Double.parseDouble(line.substring(line.lastIndexOf(',') + 1)))
+      assertThat(lastNumber(predicted.get(row + 1)))
           .isCloseTo(Double.parseDouble(expected[row]), within(1e-4));
     }
   }
@@ -101,21 +101,116 @@ class TorchModelsTest {
     assertThat(evaluate("run", "Everything").at("/accuracy").asDouble()).isGreaterThan(0.9);
   }
 
-  /** The device cpu:0 takes the path of any other device. */
+  /** The modules assert that themselves. */
   @ParameterizedTest
-  @ValueSource(strings = {"Shadowed", "Shadowed?device=cpu:0"})
-  void shouldFollowTorchsSgdWithOneLearner(String name) {
-    ok(
-        training(
-            "simulate",
-            name,
-            "run",
-            "--learners 1 --algorithm gossip --updates 100 --lr 0.05 --step-schedule constant"
-                + " --optimizer momentum --set steps.momentum=0.9 --set steps.weight-decay=0.01"
-                + " --set run.keep-best=off"));
+  @CsvSource({
+    "Counting,anchored-gossip",
+    "Counting,primal-gossip",
+    "Counting,dsgd",
+    "Modes,gossip"
+  })
+  void shouldKeepTheStateOfEachLearnerAndTheModeOfEachPart(String name, String algorithm) {
+    Capture run =
+        ok(training("simulate", name, "run", "--learners 3 --updates 20 --algorithm " + algorithm));
 
-    assertThat(theta("run"))
-        .containsExactly(SavedModel.readTheta(folder.resolve("shadow.npy")), within(1e-5f));
+    assertThat(run.err()).doesNotContain("state_dict");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Drawing", "own_noise", "with_new_head", "Amplified"})
+  void shouldTrainAnUnusualModuleTwiceInOneWorker(String name) throws IOException {
+    for (String out : List.of("first", "second")) {
+      ok(training("simulate", name, out, "--learners 2 --updates 60 --lr 0.1"));
+
+      assertThat(evaluate(out, name).at("/accuracy").asDouble()).isGreaterThan(0.9);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"train", "simulate --set machines.count=2"})
+  void shouldMixAVarianceAboveTheBoundOfParameters(String command) throws IOException {
+    ok(training(command, "Amplified", "run", "--learners 4 --updates 60 --lr 0.1"));
+
+    assertThat(theta("run")[theta("run").length - 5]).isGreaterThan(1e10f);
+    assertThat(evaluate("run", "Amplified").at("/accuracy").asDouble()).isGreaterThan(0.9);
+  }
+
+  @Test
+  void shouldTrainTheParametersOfTheLossAndUseTheModelWithoutThem() throws IOException {
+    ok(training("simulate", "small?loss=Tempered", "run", "--learners 2 --updates 60 --lr 0.1"));
+    String from = "--learners 2 --updates 1 --lr 1e-9 --from " + folder.resolve("run");
+    ok(training("simulate", "small?loss=Tempered", "same", from));
+    ok(training("simulate", "small", "without", from));
+
+    float[] trained = theta("run");
+    assertThat(trained[trained.length - 1]).isGreaterThan(0.3f);
+    assertThat(evaluate("run", "small").at("/accuracy").asDouble()).isGreaterThan(0.9);
+    assertThat(theta("same")).containsExactly(trained, within(1e-5f));
+    assertThat(theta("without"))
+        .containsExactly(Arrays.copyOf(trained, trained.length - 1), within(1e-5f));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Overlapping||does not train as in plain PyTorch: after 3 steps, \\w+ differs",
+        "Resized||changes the shape of shift from \\[0] to \\[16]: call the module on a batch",
+        "Thawing||bias was frozen when training began",
+        "Forgetting||model.pt does not give the reported scores",
+        "instance|--init own|run.init = own would have no effect",
+        "normalized|--learners 200|The partition of learner \\d+ has only one sample"
+      })
+  void shouldRefuseWhatWouldGiveAWrongResult(String name, String options, String message) {
+    Capture run =
+        starling(
+            training(
+                "simulate", name, "run", "--updates 20" + (options == null ? "" : " " + options)));
+
+    assertThat(run.exit()).isNotEqualTo(ExitCode.OK);
+    assertThat(run.err()).containsPattern(message);
+  }
+
+  @Test
+  void shouldNameStateThatPredictionsNeedAndTheStateDictLacks() {
+    Capture run = ok(training("simulate", "Remembering", "run", "--learners 2 --updates 5"));
+
+    assertThat(run.err()).contains("not in its state_dict (highest)");
+  }
+
+  /** That release untied these weights, and took the probabilities for logits. */
+  @Test
+  void shouldPredictWithAModelOfRelease08AsBeforeAndContinueItInTheNewLayout() throws IOException {
+    Path stored = Path.of("src/test/resources/dev/starling/ops/torch-0.8.0");
+    String model =
+        " --model python:"
+            + Files.copy(stored.resolve("net.py"), folder.resolve("net.py"))
+            + ":make";
+
+    List<String> predicted =
+        ok("predict %1$s %1$s/rows.csv --only-predictions%2$s".formatted(stored, model))
+            .out()
+            .lines()
+            .toList();
+    ok(
+        "simulate --from %1$s --data %1$s/rows.csv --learners 1 --updates 1 --lr 1e-9 --set run.keep-best=off --out %2$s/run %3$s%4$s"
+            .formatted(stored, folder, QUICK, model));
+
+    List<String> expected = Files.readAllLines(stored.resolve("predicted.csv"));
+    assertThat(predicted).hasSameSizeAs(expected);
+    for (int row = 1; row < expected.size(); row++) {
+      assertThat(lastNumber(predicted.get(row)))
+          .isCloseTo(lastNumber(expected.get(row)), within(1e-6));
+    }
+    assertThat(SavedModel.read(folder.resolve("run")).description().definition())
+        .contains("0.weight", "1.num_batches_tracked[]int64")
+        .doesNotContain("2.weight");
+    assertThat(Arrays.copyOf(theta("run"), 15))
+        .containsExactly(Arrays.copyOf(SavedModel.read(stored).theta(), 15), within(1e-6f));
+  }
+
+  private static double lastNumber(String line) {
+    return Double.parseDouble(line.substring(line.lastIndexOf(',') + 1));
   }
 
   @Test
@@ -239,7 +334,7 @@ class TorchModelsTest {
       value = {
         "absent|does not define 'absent'",
         "HERE|must be a torch.nn.Module or a function that makes one",
-        "three_outputs|must return a tensor of the shape [32, 2] for 2 classes",
+        "per_token|must return a tensor of the shape [32, 2] for 2 classes",
         "small?shape=3x5|shape=3x5 does not fit the 16 features",
         "small?lose=x|unknown option 'lose=x'",
         "|must name a Python file and a function or class in it"

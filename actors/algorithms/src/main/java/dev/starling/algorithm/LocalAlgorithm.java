@@ -3,6 +3,7 @@ package dev.starling.algorithm;
 import dev.starling.algorithm.robust.Attack;
 import dev.starling.algorithm.robust.Attacks;
 import dev.starling.algorithm.robust.RobustRules;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
@@ -102,6 +103,11 @@ public abstract class LocalAlgorithm implements Optimizer {
   @Override
   public void scaleDecay(double factor) {
     local.scaleDecay(factor);
+  }
+
+  @Override
+  public void skip(List<LayerRange> tensors) {
+    local.skip(tensors);
   }
 
   @Override

@@ -2,7 +2,7 @@ package dev.starling.python;
 
 /** An exception in Python, with its traceback as the message, or the end of a worker process. */
 public final class PythonException extends RuntimeException {
-  PythonException(String message, Throwable cause) {
+  public PythonException(String message, Throwable cause) {
     // Java's frames would only bury Python's.
     super(message, cause, true, false);
   }

@@ -42,9 +42,12 @@ public final class PythonWorker implements AutoCloseable {
 
   private static final long IDLE_SECONDS = 60;
 
-  /** Drops the working directory from the path: its files must not replace a library's modules. */
+  /**
+   * Drops the working directory from the path: its files must not replace a library's modules. The
+   * jar comes first, because an installed package {@code starling} may be of another release.
+   */
   private static final String MAIN =
-      "import sys; sys.path[:] = [*filter(None, sys.path), sys.argv[1]];"
+      "import sys; sys.path[:] = [sys.argv[1], *filter(None, sys.path)];"
           + " import starling_worker; starling_worker.main()";
 
   /** Sessions that have not begun, the newest first. */

@@ -2,10 +2,12 @@ package dev.starling.algorithm;
 
 import dev.starling.params.AdamKernel;
 import dev.starling.params.Kernels;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import java.util.List;
 
 /**
  * Adam (Kingma and Ba, ICLR 2015, algorithm 1) with decoupled weight decay d (AdamW; Loshchilov and
@@ -38,6 +40,7 @@ public final class AdamOptimizer implements Optimizer {
   private final ParameterVector mean;
   private final ParameterVector square;
   private final MomentFlush flush = new MomentFlush();
+  private List<LayerRange> skipped = List.of();
 
   /**
    * β₁ᵗ and β₂ᵗ, for bias correction: the remaining weight of the zero initialization of m and v.
@@ -62,19 +65,30 @@ public final class AdamOptimizer implements Optimizer {
   public void step(ParameterVector theta, ParameterVector along, double size) {
     zerosInMean *= meanDecay;
     zerosInSquare *= SQUARE_DECAY;
-    kernel.step(
-        theta,
-        along,
-        mean,
-        square,
-        (float) (1 - size * weightDecay * decayFactor),
-        (float) (size / (1 - zerosInMean)),
-        (float) (1 / Math.sqrt(1 - zerosInSquare)),
-        EPSILON);
+    if (skipped.isEmpty()) {
+      step(theta, along, mean, square, size);
+    } else {
+      for (LayerRange range : LayerRange.complement(skipped, theta.length())) {
+        step(range.of(theta), range.of(along), range.of(mean), range.of(square), size);
+      }
+    }
     if (flush.countStep()) {
       MomentFlush.flushMean(mean, theta);
       MomentFlush.flushSquare(square);
     }
+  }
+
+  private void step(
+      ParameterVector theta, ParameterVector g, ParameterVector m, ParameterVector v, double size) {
+    kernel.step(
+        theta,
+        g,
+        m,
+        v,
+        (float) (1 - size * weightDecay * decayFactor),
+        (float) (size / (1 - zerosInMean)),
+        (float) (1 / Math.sqrt(1 - zerosInSquare)),
+        EPSILON);
   }
 
   @Override
@@ -110,6 +124,11 @@ public final class AdamOptimizer implements Optimizer {
     Kernels.axpy(factor, received, square, offset);
     Kernels.scale(0.5f, square, offset, received.length());
     return true;
+  }
+
+  @Override
+  public void skip(List<LayerRange> tensors) {
+    skipped = tensors;
   }
 
   @Override

@@ -1,9 +1,11 @@
 package dev.starling.algorithm;
 
 import dev.starling.params.Kernels;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import java.util.List;
 
 /**
  * Stochastic gradient descent with heavy-ball momentum β and coupled weight decay d:
@@ -19,6 +21,7 @@ public final class MomentumOptimizer implements Optimizer {
   private final float weightDecay;
   private final ParameterVector velocity;
   private final MomentFlush flush = new MomentFlush();
+  private List<LayerRange> skipped = List.of();
 
   /**
    * @param momentum β, in (0, 1)
@@ -31,15 +34,30 @@ public final class MomentumOptimizer implements Optimizer {
 
   @Override
   public void step(ParameterVector theta, ParameterVector along, double size) {
-    Kernels.scale(momentum, velocity);
-    Kernels.axpy(1, along, velocity);
-    if (weightDecay > 0) {
-      Kernels.axpy(weightDecay, theta, velocity);
+    if (skipped.isEmpty()) {
+      step(theta, along, velocity, size);
+    } else {
+      for (LayerRange range : LayerRange.complement(skipped, theta.length())) {
+        step(range.of(theta), range.of(along), range.of(velocity), size);
+      }
     }
-    Kernels.axpy((float) -size, velocity, theta);
     if (flush.countStep()) {
       MomentFlush.flushMean(velocity, theta);
     }
+  }
+
+  private void step(ParameterVector theta, ParameterVector g, ParameterVector v, double size) {
+    Kernels.scale(momentum, v);
+    Kernels.axpy(1, g, v);
+    if (weightDecay > 0) {
+      Kernels.axpy(weightDecay, theta, v);
+    }
+    Kernels.axpy((float) -size, v, theta);
+  }
+
+  @Override
+  public void skip(List<LayerRange> tensors) {
+    skipped = tensors;
   }
 
   @Override

@@ -1,8 +1,10 @@
 package dev.starling.algorithm;
 
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import java.util.List;
 
 /**
  * An update rule together with its state, such as momentum. State vectors, if any, are as long as
@@ -30,6 +32,14 @@ public interface Optimizer extends AutoCloseable {
 
   /** Multiplies a decoupled weight decay by a factor in [0, 1], until the next call. */
   default void scaleDecay(double factor) {}
+
+  /**
+   * Names the tensors that have no gradient, until the next call. As in {@code torch.optim}, a step
+   * leaves their state as it is. The caller restores their values.
+   *
+   * @param tensors ascending
+   */
+  default void skip(List<LayerRange> tensors) {}
 
   /** Returns whether the learner skips its steps in the current update, which still counts. */
   default boolean isIdle() {

@@ -73,6 +73,11 @@ public interface LocalTask {
     return 1;
   }
 
+  /** Returns the tensors that the last batch gave no gradient, ascending; none by default. */
+  default List<LayerRange> withoutGradient() {
+    return List.of();
+  }
+
   /** Completes the optimizer's step on θ; does nothing by default. */
   default void afterStep(ParameterVector theta, double stepSize) {}
 

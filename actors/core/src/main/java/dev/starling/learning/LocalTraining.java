@@ -122,6 +122,7 @@ final class LocalTraining implements AutoCloseable {
     if (guard.isSane(loss)) {
       optimizer.observe(loss);
       optimizer.scaleDecay(task.decayFactor());
+      optimizer.skip(task.withoutGradient());
       double rate = stepSize * averaging.stepFactor();
       optimizer.step(point, task.gradient(), rate);
       task.afterStep(point, rate);
@@ -131,6 +132,10 @@ final class LocalTraining implements AutoCloseable {
       }
     }
     averaging.endStep(theta, endsUpdate);
+    if (averaging != Averaging.NONE && task.hasOwnParameters()) {
+      // An average of a counter or a flag is no value that the model ever had.
+      putBackOwn(theta);
+    }
     return loss;
   }
 

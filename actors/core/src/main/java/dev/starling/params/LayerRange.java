@@ -21,6 +21,22 @@ public record LayerRange(int offset, int length) {
     return List.copyOf(ranges);
   }
 
+  /** Returns the ranges that ascending, disjoint {@code ranges} leave of a vector. */
+  public static List<LayerRange> complement(List<LayerRange> ranges, int vectorLength) {
+    List<LayerRange> rest = new ArrayList<>();
+    int from = 0;
+    for (LayerRange range : ranges) {
+      if (range.offset > from) {
+        rest.add(new LayerRange(from, range.offset - from));
+      }
+      from = range.offset + range.length;
+    }
+    if (from < vectorLength) {
+      rest.add(new LayerRange(from, vectorLength - from));
+    }
+    return rest;
+  }
+
   /** Returns this layer's part of {@code vector}, as a view that is valid as long as the vector. */
   public ParameterVector of(ParameterVector vector) {
     return vector.slice(offset, length);

@@ -1,6 +1,5 @@
 package dev.starling.data;
 
-import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -32,7 +31,7 @@ public final class DataSet {
   /** The positions in {@link #featureArray} that were imputed; null if there are none. */
   private final BitSet missing;
 
-  private final Path datasetFile;
+  private final DatasetReference dataset;
 
   /**
    * Takes ownership of both arrays: the caller must not modify them afterwards.
@@ -75,7 +74,7 @@ public final class DataSet {
     this.targets = targets;
     weights = null;
     missing = null;
-    datasetFile = null;
+    dataset = null;
   }
 
   /** Creates a sparse data set, under the same conditions as a dense one. */
@@ -84,7 +83,7 @@ public final class DataSet {
     requireValid((long) rows.rows() * features);
   }
 
-  private DataSet(DataSet samples, float[] weights, BitSet missing, Path datasetFile) {
+  private DataSet(DataSet samples, float[] weights, BitSet missing, DatasetReference dataset) {
     name = samples.name;
     features = samples.features;
     layout = samples.layout;
@@ -94,7 +93,7 @@ public final class DataSet {
     targets = samples.targets;
     this.weights = weights;
     this.missing = missing;
-    this.datasetFile = datasetFile;
+    this.dataset = dataset;
   }
 
   /**
@@ -107,7 +106,7 @@ public final class DataSet {
       throw new IllegalArgumentException(
           name + " has " + size() + " samples, but " + newWeights.length + " weights");
     }
-    return new DataSet(this, newWeights, missing, datasetFile);
+    return new DataSet(this, newWeights, missing, dataset);
   }
 
   /**
@@ -116,20 +115,17 @@ public final class DataSet {
    * @param imputed positions in {@link #storedRows}
    */
   public DataSet withMissing(BitSet imputed) {
-    return new DataSet(this, weights, imputed.isEmpty() ? null : imputed, datasetFile);
+    return new DataSet(this, weights, imputed.isEmpty() ? null : imputed, dataset);
   }
 
-  /** Returns the same rows with a {@link #datasetFile}. */
-  public DataSet withDatasetFile(Path file) {
-    return new DataSet(this, weights, missing, file);
+  /** Returns the same rows with a {@link #dataset}. */
+  public DataSet withDataset(DatasetReference reference) {
+    return new DataSet(this, weights, missing, reference);
   }
 
-  /**
-   * Returns the file from which a Python model takes the samples, by the row numbers among the
-   * features; null if the features are the samples.
-   */
-  public Path datasetFile() {
-    return datasetFile;
+  /** Returns where a Python model finds the samples; null if the features are the samples. */
+  public DatasetReference dataset() {
+    return dataset;
   }
 
   /**
@@ -308,7 +304,7 @@ public final class DataSet {
     return chosen
         .withWeights(weights == null ? null : select(weights, 1, rows))
         .withMissing(missingOf(rows))
-        .withDatasetFile(datasetFile);
+        .withDataset(dataset);
   }
 
   private BitSet missingOf(int[] rows) {

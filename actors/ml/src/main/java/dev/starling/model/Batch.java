@@ -1,9 +1,9 @@
 package dev.starling.model;
 
 import dev.starling.data.DataSet;
+import dev.starling.data.DatasetReference;
 import dev.starling.data.SparseRows;
 import dev.starling.params.ParameterVector;
-import java.nio.file.Path;
 import java.util.Arrays;
 import org.agrona.CloseHelper;
 
@@ -145,6 +145,13 @@ public final class Batch implements AutoCloseable {
     rows = count;
   }
 
+  /**
+   * Gives the rows the first values of a vector as their targets; NaN for a row without a label.
+   */
+  void replaceTargets(ParameterVector values) {
+    values.copyTo(0, targets, 0, rows);
+  }
+
   /** Returns the current number of samples. */
   public int rows() {
     return rows;
@@ -194,9 +201,9 @@ public final class Batch implements AutoCloseable {
     return ParameterVector.allocate(capacity * width);
   }
 
-  /** Returns the {@link DataSet#datasetFile} of the rows; null if there is none. */
-  public Path datasetFile() {
-    return source == null ? null : source.datasetFile();
+  /** Returns the {@link DataSet#dataset} of the rows; null if there is none. */
+  public DatasetReference dataset() {
+    return source == null ? null : source.dataset();
   }
 
   /** Returns the sparse matrix that all rows come from; null if the batch is dense. */

@@ -49,7 +49,7 @@ public final class Evaluator {
         theta,
         data,
         batch,
-        (outputs, first) -> scores.add(outputs, data, first, batch.rows(), weights));
+        (outputs, first) -> scores.add(outputs, batch::target, first, batch.rows(), weights));
     return scores;
   }
 
@@ -85,8 +85,12 @@ public final class Evaluator {
         });
   }
 
-  /** Returns the predictions for all samples, row by row. */
-  public static float[] outputsOf(ModelSpec kind, float[] theta, DataSet data) {
+  /**
+   * Returns the predictions for all samples, row by row.
+   *
+   * @param targets receives the target that came with each sample
+   */
+  public static float[] outputsOf(ModelSpec kind, float[] theta, DataSet data, float[] targets) {
     return withModel(
         kind,
         theta,
@@ -99,8 +103,12 @@ public final class Evaluator {
               values,
               data,
               batch,
-              (outputs, first) ->
-                  System.arraycopy(outputs, 0, all, first * width, batch.rows() * width));
+              (outputs, first) -> {
+                System.arraycopy(outputs, 0, all, first * width, batch.rows() * width);
+                for (int row = 0; row < batch.rows(); row++) {
+                  targets[first + row] = batch.target(row);
+                }
+              });
           return all;
         });
   }
@@ -143,9 +151,11 @@ public final class Evaluator {
     return width == 1 && outputs[row] >= 0.5f ? 1 : highest;
   }
 
-  /** Returns the loss of one row of a batch, without its weight. */
+  /** Returns the loss of one row of a batch, without its weight; 0 if the row has no label. */
   public static double lossOf(Model model, Batch batch, float[] outputs, int row) {
-    return lossOf(outputs, row, model.outputs(), model.classifies(), batch.target(row));
+    return Float.isNaN(batch.target(row))
+        ? 0
+        : lossOf(outputs, row, model.outputs(), model.classifies(), batch.target(row));
   }
 
   static double lossOf(float[] outputs, int row, int width, boolean classifies, float target) {

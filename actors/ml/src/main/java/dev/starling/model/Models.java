@@ -43,7 +43,7 @@ public final class Models {
       case "tabular" -> TabularSpec.parse(spec);
       case "lenet5" -> new LeNet5(spec);
       case "class" -> UserModelSpec.load(rest);
-      case "python" -> new TorchSpec(PythonCode.parse(spec), "");
+      case "python" -> TorchSpec.parse(spec);
       default ->
           family(kind)
               .map(family -> family.parse(kind, rest))
@@ -62,7 +62,7 @@ public final class Models {
       return parse(spec);
     }
     if (PythonCode.isNamedBy(spec)) {
-      return new TorchSpec(PythonCode.parse(spec), definition);
+      return TorchSpec.restore(spec, definition);
     }
     String kind = spec.split(":", 2)[0];
     return family(kind)

@@ -29,6 +29,12 @@ public final class PartitionTask implements LocalTask {
   /** The model if it is a library's, else null; saves two failing type checks per step. */
   private final LibraryModel library;
 
+  /** The model if it is a PyTorch module, else null. */
+  private final TorchModel torch;
+
+  /** See {@link TorchModel#addLearner}. */
+  private final int torchLearner;
+
   private final ParameterVector gradient;
   private final Batch batch;
   private final int batchSize;
@@ -83,6 +89,8 @@ public final class PartitionTask implements LocalTask {
     partitionHash = FirstDraws.hashOf(rows, 0, rows.length);
     this.model = model;
     library = model instanceof LibraryModel ofLibrary ? ofLibrary : null;
+    torch = model instanceof TorchModel module ? module : null;
+    torchLearner = torch == null ? 0 : torch.addLearner();
     this.gradient = sharedGradient;
     this.batch = sharedBatch;
     this.batchSize = Math.min(batchSize, rows.length);
@@ -91,7 +99,10 @@ public final class PartitionTask implements LocalTask {
           "batch size " + batchSize + " must lie between 1 and " + sharedBatch.capacity());
     }
     this.start = start;
-    own = OwnParameters.at(model.ownParameters());
+    own =
+        torch == null
+            ? OwnParameters.at(model.ownParameters())
+            : OwnParameters.in(torch.ownRanges());
     next = rows.length;
   }
 
@@ -142,7 +153,7 @@ public final class PartitionTask implements LocalTask {
   @Override
   public void initialise(ParameterVector theta, RandomStream random) {
     start.ifPresentOrElse(theta::copyFrom, () -> model.initialise(theta, random));
-    if (model instanceof TorchModel) {
+    if (torch != null) {
       // A push may precede the first batch, and would round frozen parameters and masks for good.
       own.take(theta);
     }
@@ -168,6 +179,9 @@ public final class PartitionTask implements LocalTask {
       model.beforeBatch(random);
     } else {
       ((Network) model).beforeBatch(random, regularization.value());
+    }
+    if (torch != null) {
+      torch.selectLearner(torchLearner);
     }
     own.putBack(theta);
     double loss = model.lossAndGradient(theta, batch, gradient);
@@ -203,6 +217,11 @@ public final class PartitionTask implements LocalTask {
   @Override
   public int[] runningVariances() {
     return library == null ? new int[0] : library.runningVariances();
+  }
+
+  @Override
+  public List<LayerRange> withoutGradient() {
+    return torch == null ? List.of() : torch.withoutGradient();
   }
 
   @Override

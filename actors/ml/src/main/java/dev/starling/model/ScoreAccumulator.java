@@ -60,17 +60,30 @@ public final class ScoreAccumulator {
    */
   public void add(
       float[] outputs, DataSet data, int first, int count, IntToDoubleFunction weights) {
+    add(outputs, row -> data.target(first + row), first, count, weights);
+  }
+
+  /** Like the above, with the target of each row of {@code outputs}. */
+  void add(
+      float[] outputs,
+      IntToDoubleFunction targets,
+      int first,
+      int count,
+      IntToDoubleFunction weights) {
     // A sum per batch rounds less than one long sum.
     double earlierLoss = lossSum;
     lossSum = 0;
     for (int row = 0; row < count; row++) {
-      add(outputs, row, data.target(first + row), weights.applyAsDouble(first + row));
+      add(outputs, row, (float) targets.applyAsDouble(row), weights.applyAsDouble(first + row));
     }
     lossSum += earlierLoss;
   }
 
-  /** Adds the prediction in one row of {@code outputs}. */
+  /** Adds the prediction in one row of {@code outputs}, unless NaN marks it as unlabelled. */
   public void add(float[] outputs, int row, float target, double weight) {
+    if (Float.isNaN(target)) {
+      return;
+    }
     lossSum += weight * Evaluator.lossOf(outputs, row, width, classifies, target);
     weightSum += weight;
     if (classifies) {

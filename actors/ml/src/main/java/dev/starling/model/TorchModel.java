@@ -1,6 +1,10 @@
 package dev.starling.model;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.starling.data.DataSchema;
+import dev.starling.data.DatasetReference;
+import dev.starling.model.TorchLayout.Role;
 import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.TensorSpans;
@@ -13,51 +17,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.Optional;
 import org.agrona.CloseHelper;
 
 /**
- * Adapts a PyTorch module to a function of θ, which holds the module's parameters and then its
- * floating-point buffers, each in row-major order. These tensors are views of memory that this
- * class shares with a worker ({@code starling_worker/model.py}), and into which it copies θ and the
- * batch for every call. Used by one thread at a time.
+ * Adapts a PyTorch module to a function of θ, which has the tensors of a {@link TorchLayout}. These
+ * are views of memory that this class shares with a worker ({@code starling_worker/model.py}), and
+ * into which it copies θ and the batch for every call. Used by one thread at a time.
  */
 public final class TorchModel implements LibraryModel {
-  /** How a tensor changes. The worker uses the same names. */
-  private enum Role {
-    TRAINED(TensorSpans.Kind.WEIGHTS),
-    /** A frozen parameter, or a buffer such as a mask, which mixing must not even round. */
-    LOCAL(TensorSpans.Kind.WEIGHTS),
-    MEAN(TensorSpans.Kind.STATISTIC),
-    VARIANCE(TensorSpans.Kind.VARIANCE);
-
-    private final TensorSpans.Kind kind;
-
-    Role(TensorSpans.Kind kind) {
-      this.kind = kind;
-    }
-  }
-
-  /**
-   * @param label the name in the state_dict and the shape, such as {@code fc.weight[10,64]}
-   */
-  private record Part(String label, Role role, LayerRange range) {
-    boolean isStatistic() {
-      return role.kind != TensorSpans.Kind.WEIGHTS;
-    }
-
-    String module() {
-      return label.substring(0, label.lastIndexOf('.') + 1);
-    }
-  }
+  private static final int REQUEST_BYTES = Long.BYTES + 3 * Integer.BYTES;
 
   private final PythonWorker worker;
+  private final TorchSpec spec;
   private final int classes;
-  private final List<Part> parts = new ArrayList<>();
-  private final List<Part> untrained;
-  private final int[] own;
+  private final TorchLayout layout;
+  private final TensorSpans spans;
+  private final List<LayerRange> untrained;
   private final int[] statistics;
   private final int[] variances;
   private final ParameterVector parameters;
@@ -66,14 +42,18 @@ public final class TorchModel implements LibraryModel {
   private final ParameterVector targets;
   private final ParameterVector weights;
   private final ParameterVector predictions;
-  private final ByteBuffer request = ByteBuffer.allocate(2 * Long.BYTES + 2 * Integer.BYTES);
+  private final byte[] request = new byte[REQUEST_BYTES];
   private long seed;
-  private long step;
-  private Path datasetFile;
+  private int learner;
+  private int addedLearners;
+  private List<LayerRange> withoutGradient = List.of();
+  private DatasetReference dataset;
 
   TorchModel(PythonWorker worker, TorchSpec spec, int features, int classes, int maxBatch) {
     this.worker = worker;
+    this.spec = spec;
     this.classes = classes;
+    boolean isSaved = !spec.savedLabels().isEmpty();
     String described =
         worker.call(
             "build",
@@ -81,38 +61,25 @@ public final class TorchModel implements LibraryModel {
             spec.code().name(),
             spec.code().options(),
             Integer.toString(features),
-            Integer.toString(classes));
-    int length = 0;
-    for (String line : described.lines().toList()) {
-      String[] fields = line.split(" ", 3);
-      LayerRange range = new LayerRange(length, Integer.parseInt(fields[1]));
-      parts.add(new Part(fields[2], Role.valueOf(fields[0]), range));
-      length += range.length();
-    }
-    if (!spec.definition().isEmpty() && !spec.definition().equals(layout())) {
-      throw new IllegalArgumentException(
-          "%s has the tensors %s, but the saved model has %s"
-              .formatted(spec.code(), layout(), spec.definition()));
-    }
-    untrained = parts.stream().filter(part -> part.role != Role.TRAINED).toList();
-    own = indicesOf(part -> part.role == Role.LOCAL || spec.areStatisticsLocal());
-    statistics = indicesOf(Part::isStatistic);
-    variances = indicesOf(part -> part.role == Role.VARIANCE);
-    parameters = share(length);
-    gradients = share(length);
+            Integer.toString(classes),
+            Long.toUnsignedString(spec.seed().orElse(0)),
+            spec.seed().isEmpty() ? "1" : "2",
+            Boolean.toString(!isSaved && spec.seed().isPresent()));
+    layout =
+        isSaved
+            ? new TorchLayout(described, spec.savedLabels(), spec.code())
+            : new TorchLayout(described);
+    spans = layout.spans();
+    untrained = layout.ranges(role -> role != Role.TRAINED);
+    statistics = layout.indices(role -> role.isRunningStatistic() || role == Role.BUFFER);
+    variances = layout.indices(role -> role == Role.VARIANCE);
+    parameters = share(layout.length());
+    gradients = share(layout.length());
     inputs = share((long) maxBatch * features);
     targets = share(maxBatch);
     weights = share(maxBatch);
     predictions = share((long) maxBatch * outputs());
     worker.call("bind");
-  }
-
-  private int[] indicesOf(Predicate<Part> isChosen) {
-    return untrained.stream()
-        .filter(isChosen)
-        .map(Part::range)
-        .flatMapToInt(range -> IntStream.range(range.offset(), range.offset() + range.length()))
-        .toArray();
   }
 
   private ParameterVector share(long values) {
@@ -123,9 +90,13 @@ public final class TorchModel implements LibraryModel {
     return ParameterVector.over(worker.share((int) values * Float.BYTES));
   }
 
-  /** Returns the name and the shape of each tensor in θ, separated by spaces. */
-  public String layout() {
-    return parts.stream().map(Part::label).collect(Collectors.joining(" "));
+  public TorchLayout layout() {
+    return layout;
+  }
+
+  /** Returns what a saved model needs besides its code: the tensors in θ, and the module's seed. */
+  public String definition() {
+    return spec.definitionWith(layout.labels());
   }
 
   /** Returns the vector that every step writes; passing it as the gradient spares a copy. */
@@ -148,30 +119,31 @@ public final class TorchModel implements LibraryModel {
     return classes > 0;
   }
 
-  /** Returns a range for each run of tensors that belong to one submodule. */
   @Override
   public List<LayerRange> layerRanges() {
-    long[] lengths = new long[parts.size()];
-    int layer = 0;
-    for (int i = 0; i < lengths.length; i++) {
-      layer = parts.get(i).module().equals(parts.get(layer).module()) ? layer : i;
-      lengths[layer] += parts.get(i).range.length();
-    }
-    return LayerRange.consecutive(lengths);
+    return layout.layers();
   }
 
   @Override
   public TensorSpans tensors() {
-    return TensorSpans.of(
-        parts.stream()
-            .collect(Collectors.toMap(part -> part.range.offset(), part -> part.role.kind)));
+    return spans;
   }
 
   @Override
   public int[] ownParameters() {
-    return own;
+    return layout.indices(this::isOwn);
   }
 
+  /** Returns the {@link #ownParameters} as ranges, since a frozen model has many millions. */
+  List<LayerRange> ownRanges() {
+    return layout.ranges(this::isOwn);
+  }
+
+  private boolean isOwn(Role role) {
+    return role.isRunningStatistic() ? spec.areStatisticsLocal() : role != Role.TRAINED;
+  }
+
+  /** Includes the other buffers of floats, which a batch may change in the same way. */
   @Override
   public int[] runningStatistics() {
     return statistics;
@@ -184,8 +156,25 @@ public final class TorchModel implements LibraryModel {
 
   @Override
   public void initialise(ParameterVector theta, RandomStream random) {
-    worker.call("initialise", Long.toUnsignedString(random.nextLong()));
+    initialise(theta, random.nextLong());
+  }
+
+  /** Sets θ to the tensors of the module that is made under a seed. */
+  public void initialise(ParameterVector theta, long moduleSeed) {
+    worker.call("initialise", Long.toUnsignedString(moduleSeed));
     theta.copyFrom(parameters);
+  }
+
+  /**
+   * Returns a new number for {@link #selectLearner}. The worker keeps under it what the learner's
+   * batches change in the module outside θ.
+   */
+  int addLearner() {
+    return ++addedLearners;
+  }
+
+  void selectLearner(int number) {
+    learner = number;
   }
 
   @Override
@@ -194,55 +183,107 @@ public final class TorchModel implements LibraryModel {
   }
 
   @Override
-  public void beforeStep(long step, long epoch, boolean decouplesDecay) {
-    this.step = step;
-  }
+  public void beforeStep(long step, long epoch, boolean decouplesDecay) {}
 
+  /** Also changes θ as the forward pass has changed the module, such as its running statistics. */
   @Override
   public double lossAndGradient(ParameterVector theta, Batch batch, ParameterVector gradient) {
-    boolean isWeighted = false;
-    for (int row = 0; row < batch.rows(); row++) {
-      targets.set(row, batch.target(row));
-      weights.set(row, batch.weight(row));
-      isWeighted |= batch.weight(row) != 1;
+    ByteBuffer reply = ByteBuffer.wrap(compute("train", theta, batch, request));
+    double loss = reply.getDouble();
+    withoutGradient = reply.hasRemaining() ? new ArrayList<>() : List.of();
+    while (reply.hasRemaining()) {
+      withoutGradient.add(layout.range(reply.getInt()));
     }
-    double loss = ByteBuffer.wrap(compute("train", theta, batch, isWeighted)).getDouble();
     if (!gradient.equals(gradients)) {
       gradient.copyFrom(gradients);
     }
-    // The forward pass has updated the buffers.
-    copyUntrainedTo(theta);
+    theta.copyFrom(parameters);
     return loss;
   }
 
-  /** Undoes the optimizer's weight decay and momentum for the tensors that it must not train. */
+  /** Returns the trained tensors that the last batch gave no gradient, ascending. */
+  List<LayerRange> withoutGradient() {
+    return withoutGradient;
+  }
+
+  /** Undoes the optimizer's weight decay and momentum for the tensors that have no gradient. */
   @Override
   public void afterStep(ParameterVector theta, double stepSize) {
-    copyUntrainedTo(theta);
+    untrained.forEach(range -> range.of(theta).copyFrom(range.of(parameters)));
+    withoutGradient.forEach(range -> range.of(theta).copyFrom(range.of(parameters)));
   }
 
-  private void copyUntrainedTo(ParameterVector theta) {
-    for (Part part : untrained) {
-      part.range.of(theta).copyFrom(part.range.of(parameters));
-    }
-  }
-
+  /** Also gives the batch the targets that came with the inputs: a Dataset may draw them anew. */
   @Override
   public void predict(ParameterVector theta, Batch batch, float[] outputs) {
-    compute("predict", theta, batch, false);
+    compute("predict", theta, batch, request);
     predictions.copyTo(0, outputs, 0, batch.rows() * outputs());
+    batch.replaceTargets(targets);
   }
 
-  private byte[] compute(String method, ParameterVector theta, Batch batch, boolean isWeighted) {
-    if (!Objects.equals(datasetFile, batch.datasetFile())) {
-      worker.call("open_dataset", Objects.toString(batch.datasetFile(), ""));
-      datasetFile = batch.datasetFile();
+  /**
+   * Compares a few steps from θ with plain PyTorch on another instance of the module. Later calls
+   * may be slower.
+   *
+   * @param theta the result of {@link #initialise} for the seed of the {@link TorchSpec}
+   * @return a warning about state that the saved model will lack
+   * @throws dev.starling.python.PythonException naming a tensor that differs
+   */
+  public Optional<String> checkTraining(ParameterVector theta, Batch batch) {
+    String reply = new String(compute("check_training", theta, batch, request), UTF_8);
+    return Optional.of(reply.substring(1)).filter(warning -> !warning.isEmpty());
+  }
+
+  /**
+   * Loads what {@link #write} has written for θ into a new module, and compares their outputs.
+   * Later calls may be slower.
+   *
+   * @throws dev.starling.python.PythonException if they differ
+   */
+  public void checkExport(ParameterVector theta, Batch batch, Path file) {
+    byte[] path = file.toAbsolutePath().toString().getBytes(UTF_8);
+    byte[] argument = new byte[REQUEST_BYTES + path.length];
+    System.arraycopy(path, 0, argument, REQUEST_BYTES, path.length);
+    compute("check_export", theta, batch, argument);
+  }
+
+  /**
+   * @param argument begins with room for the request
+   */
+  private byte[] compute(String method, ParameterVector theta, Batch batch, byte[] argument) {
+    if (!Objects.equals(dataset, batch.dataset())) {
+      open(batch.dataset());
     }
-    parameters.copyFrom(theta);
-    int values = batch.rows() * batch.width();
-    inputs.slice(0, values).copyFrom(batch.features().slice(0, values));
-    request.clear().putLong(seed).putLong(step).putInt(batch.rows()).putInt(isWeighted ? 1 : 0);
-    return worker.call(method, request.array());
+    byte[] reply;
+    do {
+      parameters.copyFrom(theta);
+      int values = batch.rows() * batch.width();
+      inputs.slice(0, values).copyFrom(batch.features().slice(0, values));
+      boolean isWeighted = false;
+      for (int row = 0; row < batch.rows(); row++) {
+        targets.set(row, batch.target(row));
+        weights.set(row, batch.weight(row));
+        isWeighted |= batch.weight(row) != 1;
+      }
+      ByteBuffer.wrap(argument)
+          .putLong(seed)
+          .putInt(learner)
+          .putInt(batch.rows())
+          .putInt(isWeighted ? 1 : 0);
+      // The worker replies nothing if it has spent θ on finding out how to call the module.
+      reply = worker.call(method, argument);
+    } while (reply.length == 0);
+    return reply;
+  }
+
+  private void open(DatasetReference other) {
+    List<String> texts = new ArrayList<>();
+    if (other != null) {
+      texts.addAll(List.of(other.file().toString(), Boolean.toString(other.isLabelled())));
+      texts.addAll(other.classes());
+    }
+    worker.call("open_dataset", texts.toArray(String[]::new));
+    dataset = other;
   }
 
   /** Writes the module's {@code state_dict}, as {@code torch.save} does. */

@@ -3,18 +3,30 @@ package dev.starling.model;
 import dev.starling.python.PythonCode;
 import dev.starling.python.PythonWorker;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The code of a PyTorch module. Only {@link #create} reads and runs it.
  *
- * @param definition the {@link TorchModel#layout} that the module must have, as that of a saved
- *     model; empty to accept any
+ * @param savedLabels the tensors that the module must have, as those of a saved model; empty to
+ *     accept any
+ * @param seed the seed under which the module is made, unsigned. It decides what is random outside
+ *     θ, such as the mask of a hook. Empty for a model of release 0.8, which was made under the
+ *     seed 0, has neither shared memory nor encoded tensors in θ, and always returns logits.
  */
-public record TorchSpec(PythonCode code, String definition) implements ModelSpec {
+public record TorchSpec(PythonCode code, String savedLabels, OptionalLong seed)
+    implements ModelSpec {
+  /** The option with which a stored run keeps the θ of release 0.8. */
+  private static final String FIRST_LAYOUT = "layout=1";
+
+  private static final Pattern SEED = Pattern.compile(" seed=(\\d+)$");
   private static final String ROLE = "model";
 
   private static final String OPTION =
-      "loss=[^=]+|device=[^=]+|shape=[1-9]\\d*(x[1-9]\\d*)*|batch-norm=(mixed|local)";
+      "loss=[^=]+|device=[^=]+|shape=[1-9]\\d*(x[1-9]\\d*)*|batch-norm=(mixed|local)|"
+          + FIRST_LAYOUT;
 
   public TorchSpec {
     for (String option : optionsOf(code)) {
@@ -27,6 +39,51 @@ public record TorchSpec(PythonCode code, String definition) implements ModelSpec
     }
   }
 
+  /** Returns the architecture that a name stands for. */
+  static TorchSpec parse(String name) {
+    PythonCode code = PythonCode.parse(name);
+    return new TorchSpec(
+        code,
+        "",
+        optionsOf(code).contains(FIRST_LAYOUT) ? OptionalLong.empty() : OptionalLong.of(0));
+  }
+
+  /**
+   * Returns the architecture of a saved model.
+   *
+   * @param definition its {@link TorchModel#definition}
+   */
+  static TorchSpec restore(String name, String definition) {
+    Matcher seed = SEED.matcher(definition);
+    return seed.find()
+        ? new TorchSpec(
+            PythonCode.parse(name),
+            definition.substring(0, seed.start()),
+            OptionalLong.of(Long.parseUnsignedLong(seed.group(1))))
+        : new TorchSpec(PythonCode.parse(name), definition, OptionalLong.empty());
+  }
+
+  /** Returns the name under which a stored run's model keeps the θ of its {@code definition}. */
+  public static String nameOfStored(String name, String definition) {
+    if (!PythonCode.isNamedBy(name)
+        || SEED.matcher(definition).find()
+        || parse(name).seed.isEmpty()) {
+      return name;
+    }
+    PythonCode code = PythonCode.parse(name);
+    String options = code.options().isEmpty() ? FIRST_LAYOUT : code.options() + "&" + FIRST_LAYOUT;
+    return new PythonCode(code.file(), code.name(), options).toString();
+  }
+
+  /** Has no effect on a model of release 0.8. */
+  public TorchSpec withSeed(long other) {
+    return seed.isEmpty() ? this : new TorchSpec(code, savedLabels, OptionalLong.of(other));
+  }
+
+  String definitionWith(String labels) {
+    return seed.isEmpty() ? labels : labels + " seed=" + Long.toUnsignedString(seed.getAsLong());
+  }
+
   private static List<String> optionsOf(PythonCode code) {
     return code.options().isEmpty() ? List.of() : List.of(code.options().split("&", -1));
   }
@@ -37,7 +94,7 @@ public record TorchSpec(PythonCode code, String definition) implements ModelSpec
   }
 
   @Override
-  public Model create(int features, int classes, int maxBatch) {
+  public TorchModel create(int features, int classes, int maxBatch) {
     PythonWorker worker = PythonWorker.acquire(ROLE);
     try {
       return new TorchModel(worker, this, features, classes, maxBatch);

@@ -106,7 +106,16 @@ public record ModelDescription(
   /** Describes a model together with its fitted embeddings. */
   public static ModelDescription of(
       String starling, String model, DataSchema data, List<ColumnEmbedding> embeddings) {
-    ModelSpec spec = Models.parse(model).withEmbeddings(embeddings);
+    return of(starling, model, Models.parse(model).withEmbeddings(embeddings), data, embeddings);
+  }
+
+  /** Describes a model whose name does not say everything about {@code spec}. */
+  public static ModelDescription of(
+      String starling,
+      String model,
+      ModelSpec spec,
+      DataSchema data,
+      List<ColumnEmbedding> embeddings) {
     try (Model made = create(spec, data, 1)) {
       return new ModelDescription(
           starling,
@@ -114,7 +123,7 @@ public record ModelDescription(
           made.parameters(),
           embeddings,
           Models.layers(made),
-          made instanceof TorchModel module ? module.layout() : spec.definition(),
+          made instanceof TorchModel module ? module.definition() : spec.definition(),
           data,
           List.of());
     }

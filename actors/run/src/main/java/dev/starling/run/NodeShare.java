@@ -79,7 +79,7 @@ record NodeShare(
 
   /** Returns the same result on all nodes. A site screens its rows when it draws them. */
   Screening screening(RunDescription run) {
-    if (!run.screensHeldOutRows() || run.data().isAtSites() || data.train().datasetFile() != null) {
+    if (!run.screensHeldOutRows() || run.data().isAtSites() || data.train().dataset() != null) {
       return Screening.none(data);
     }
     SourceSpec source = run.data().source();

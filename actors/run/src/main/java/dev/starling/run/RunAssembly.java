@@ -120,7 +120,7 @@ public final class RunAssembly {
     frequencies = new TrainingFrequencies(description, partitions);
     model =
         RunInput.MODEL
-            .open(description, () -> Models.parse(description.model()))
+            .open(description, () -> RunModel.of(description, from))
             .withEmbeddings(share.embeddings());
     // A node that lacks the user's class says so before any learner is created.
     AlgorithmRegistry.get(description.gossip().algorithm().name());

@@ -37,7 +37,7 @@ final class StartingModel {
   private static SavedModel open(RunDescription run) {
     SavedModel saved = SavedModel.open(Path.of(run.from()), run.model());
     requireKind(run, saved);
-    return saved;
+    return RunModel.asStartOf(run, saved);
   }
 
   private static void requireKind(RunDescription run, SavedModel saved) {

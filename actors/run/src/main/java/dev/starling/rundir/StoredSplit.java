@@ -7,6 +7,7 @@ import dev.starling.data.frozen.ReadingRule;
 import dev.starling.data.frozen.ReadingVersion;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.model.TorchSpec;
 import dev.starling.run.LocalSurvey;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -125,8 +126,8 @@ public final class StoredSplit {
   }
 
   /**
-   * Returns a stored run with the schema, knots and split that it has stored. Of the runs without a
-   * split, those that surveyed their nodes have stored the other two.
+   * Returns a stored run with the schema, knots, split and layout of θ that it has stored. Of the
+   * runs without a split, those that surveyed their nodes have stored the other two.
    *
    * @throws IllegalArgumentException naming the file, if one is missing or damaged
    */
@@ -149,11 +150,12 @@ public final class StoredSplit {
                 TablePlan.restore(
                     run.data().here(), run.dataSeed(), model.data(), !run.from().isEmpty(), counts))
             .orElse(TablePlan.NONE);
-    return run.withData(
-        run.data()
-            .withDataPlan(
-                stored.map(split -> columns.withSplit(split.plan.split())).orElse(columns))
-            .withPlan(shards));
+    return run.withModel(TorchSpec.nameOfStored(run.model(), model.definition()))
+        .withData(
+            run.data()
+                .withDataPlan(
+                    stored.map(split -> columns.withSplit(split.plan.split())).orElse(columns))
+                .withPlan(shards));
   }
 
   /**
@@ -161,12 +163,13 @@ public final class StoredSplit {
    * then everything. The nodes derive that again, and the run's fingerprint checks their result.
    */
   public static RunDescription restoreForNodes(RunDirectory directory, RunDescription run) {
-    RunDescription.Data all = restore(directory, run).data();
+    RunDescription restored = restore(directory, run);
+    RunDescription.Data all = restored.data();
     return Stream.of(all, all.withDataPlan(all.dataPlan().withSplit(Deflated.NONE)))
         .filter(RunDescription.Data::fitsMessage)
         .findFirst()
-        .map(run::withData)
-        .orElse(run);
+        .map(restored::withData)
+        .orElse(restored.withData(run.data()));
   }
 
   /** Returns a plan that has only the set of each row. */

@@ -6,6 +6,7 @@ import dev.starling.baseline.LocalOnlyBaseline;
 import dev.starling.config.IdleKey;
 import dev.starling.keys.Keys;
 import dev.starling.model.Evaluation;
+import dev.starling.run.ModuleChecks;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
@@ -233,6 +234,7 @@ record LearnerTrial(
 
   private TrialMeasurement baseline(long seed) {
     RunAssembly assembly = RunAssembly.open(plan.config(seed).describe("trial"));
+    ModuleChecks.beforeTraining(assembly);
     RunDescription run = assembly.description();
     long updates = run.limits().updates();
     BaselineProgress progress = new BaselineProgress(Long.MAX_VALUE, share -> {});

@@ -2,6 +2,7 @@ package dev.starling.sim.trial;
 
 import dev.starling.config.RunConfig;
 import dev.starling.metrics.SettlingAnalysis;
+import dev.starling.run.ModuleChecks;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.VirtualOptions;
@@ -182,6 +183,7 @@ public final class VirtualTrials implements TrialHost {
 
   private static Measured measure(RunConfig config, TrialPlan plan, DecayProbe decay) {
     RunAssembly assembly = RunAssembly.openForAllLearners(config.describe(ID));
+    ModuleChecks.beforeTraining(assembly);
     VirtualOptions options = VirtualOptionsReader.read(config.virtual(), assembly.description());
     try (TrialObserver observer = new TrialObserver(assembly, plan, decay)) {
       VirtualOutcome outcome = VirtualRun.run(assembly, options, observer);

@@ -3,6 +3,7 @@ package dev.starling.data.source;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.DatasetReference;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
 import dev.starling.data.SourceRows;
@@ -17,6 +18,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -40,6 +43,9 @@ final class DatasetFile {
 
   private static final int MAGIC = 0x53444631; // "SDF1"
 
+  /** The class index of a sample whose label the loss ignores. */
+  private static final int IGNORED = -1;
+
   /** The rows that a float32 can number. */
   private static final int MAX_ROWS = 1 << 24;
 
@@ -47,8 +53,10 @@ final class DatasetFile {
    * The sizes of the sets, whose rows follow each other; 0 for a set that is to be held out.
    *
    * @param classes empty for regression, and for samples without labels
+   * @param augmented whether the training set draws random transforms; null for false
    */
-  private record Header(int train, int validation, int test, List<String> classes) {
+  private record Header(
+      int train, int validation, int test, List<String> classes, Boolean augmented) {
     int rows() {
       return train + validation + test;
     }
@@ -111,25 +119,50 @@ final class DatasetFile {
     Header sizes = file.header;
     DataSchema schema = known == null ? file.schema() : known;
     boolean drawsValidation = sizes.validation == 0 && source.validates();
-    byte[] setOfRow =
-        HoldOut.parts(source.text(), sizes.train, seed, drawsValidation, sizes.test == 0);
+    int[] labelled = file.withLabels(0, sizes.train);
+    byte[] drawn =
+        HoldOut.parts(source.text(), labelled.length, seed, drawsValidation, sizes.test == 0);
+    byte[] setOfRow = new byte[sizes.train];
+    for (int i = 0; i < labelled.length; i++) {
+      setOfRow[labelled[i]] = drawn[i];
+    }
     int firstTest = sizes.train + sizes.validation;
     int[] validation =
-        sizes.validation == 0 ? HoldOut.rowsOf(1, setOfRow) : range(sizes.train, firstTest);
-    int[] test = sizes.test == 0 ? HoldOut.rowsOf(2, setOfRow) : range(firstTest, sizes.rows());
+        sizes.validation == 0
+            ? HoldOut.rowsOf(1, setOfRow)
+            : file.withLabels(sizes.train, firstTest);
+    int[] test =
+        sizes.test == 0 ? HoldOut.rowsOf(2, setOfRow) : file.withLabels(firstTest, sizes.rows());
     DataSet train = file.labelled(" train", HoldOut.rowsOf(0, setOfRow), schema.target());
+    List<String> notes = new ArrayList<>();
+    if (labelled.length < sizes.train) {
+      notes.add(
+          ("%,d training samples have the label that the loss ignores; they are not scored, and the"
+                  + " partitions count each under the class of a labelled sample")
+              .formatted(sizes.train - labelled.length));
+    }
+    if (Boolean.TRUE.equals(sizes.augmented) && (drawsValidation || sizes.test == 0)) {
+      notes.add(
+          "the Dataset has random transforms, so the samples that are held out from it are augmented"
+              + " too, which lowers their scores; pass %s without augmentation"
+                  .formatted(
+                      sizes.test > 0
+                          ? "'validation'"
+                          : drawsValidation ? "'validation' and 'test'" : "'test'"));
+    }
     return new DataSplit(
             train,
             source.validates() ? file.labelled(" validation", validation, schema.target()) : train,
             file.labelled(" test", test, schema.target()),
             schema)
+        .withNotes(notes)
         .withSourceRows(SourceRows.of(setOfRow));
   }
 
-  /** Returns all samples, with the classes of a saved model. */
+  /** Returns all samples that have a label, with the classes of a saved model. */
   static DataSet readAll(SourceSpec source, DataSchema known) {
     DatasetFile file = new DatasetFile(source, known);
-    return file.labelled("", range(0, file.header.rows()), known.target());
+    return file.labelled("", file.withLabels(0, file.header.rows()), known.target());
   }
 
   /** Returns all samples for inference, without columns to pass through. */
@@ -137,7 +170,10 @@ final class DatasetFile {
     DatasetFile file = new DatasetFile(source, known);
     int rows = file.header.rows();
     return sink ->
-        sink.accept(new Block(file.samples("", range(0, rows), 0, new float[rows]), List.of()));
+        sink.accept(
+            new Block(
+                file.samples("", IntStream.range(0, rows).toArray(), null, new float[rows]),
+                List.of()));
   }
 
   private DataSchema schema() {
@@ -155,8 +191,11 @@ final class DatasetFile {
     }
     int[] classOfLabel = header.classes.stream().mapToInt(target.classes()::indexOf).toArray();
     float[] targets = new float[rows.length];
+    // Partitions need a class for every row. The worker gives the loss the ignored label itself.
+    int[] standIns = Arrays.stream(rows).filter(this::hasLabel).toArray();
     for (int i = 0; i < rows.length; i++) {
-      float label = values.get(2 * rows[i] + 1);
+      float label =
+          values.get(2 * (hasLabel(rows[i]) ? rows[i] : standIns[i % standIns.length]) + 1);
       boolean isClass = label >= 0 && label < classOfLabel.length;
       targets[i] = isClass ? classOfLabel[(int) label] : label;
       if (isClass && targets[i] < 0) {
@@ -164,20 +203,32 @@ final class DatasetFile {
             "the model has no class '%s'".formatted(header.classes.get((int) label)));
       }
     }
-    return samples(set, rows, target.classes().size(), targets);
+    return samples(set, rows, target, targets);
   }
 
-  private DataSet samples(String set, int[] rows, int classes, float[] targets) {
+  /**
+   * @param target null for samples to predict
+   */
+  private DataSet samples(String set, int[] rows, Target target, float[] targets) {
+    List<String> classes = target == null ? List.of() : target.classes();
     float[] features = new float[2 * rows.length];
     for (int i = 0; i < rows.length; i++) {
       features[2 * i] = values.get(2 * rows[i]);
       features[2 * i + ROW_FEATURE] = rows[i];
     }
-    return new DataSet(source.path().getFileName() + set, 2, classes, features, targets)
-        .withDatasetFile(source.path().toAbsolutePath());
+    return new DataSet(source.path().getFileName() + set, 2, classes.size(), features, targets)
+        .withDataset(new DatasetReference(source.path().toAbsolutePath(), target != null, classes));
   }
 
-  private static int[] range(int from, int to) {
-    return IntStream.range(from, to).toArray();
+  private boolean hasLabel(int row) {
+    return header.classes.isEmpty() || values.get(2 * row + 1) != IGNORED;
+  }
+
+  private int[] withLabels(int from, int to) {
+    int[] rows = IntStream.range(from, to).filter(this::hasLabel).toArray();
+    if (rows.length == 0) {
+      throw source.refused("all samples of a set have the label that the loss ignores");
+    }
+    return rows;
   }
 }

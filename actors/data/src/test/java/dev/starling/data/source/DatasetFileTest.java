@@ -37,7 +37,8 @@ class DatasetFileTest {
         .doesNotContainAnyElementsOf(rowsOf(data.train()));
     assertThat(data.sourceRows().training().stream().boxed()).isEqualTo(rowsOf(data.train()));
     assertThat(data.test().target(29)).isEqualTo(129);
-    assertThat(data.train().subset(new int[] {1}).datasetFile()).isEqualTo(folder.resolve("data"));
+    assertThat(data.train().subset(new int[] {1}).dataset().file())
+        .isEqualTo(folder.resolve("data"));
   }
 
   @Test
@@ -55,6 +56,21 @@ class DatasetFileTest {
     assertThatThrownBy(
             () -> readAll(bytes(2, 0, 0, "[]", 2), DataSources.open("digits", SEED).schema()))
         .hasMessageContaining("the model was trained on a table or on images");
+  }
+
+  @Test
+  void shouldTrainOnSamplesWithTheIgnoredLabelAndNeverScoreThem() throws IOException {
+    byte[] content = bytes(100, 0, 30, "[\"a\", \"b\"]", 2);
+    for (int row = 0; row < 130; row += 3) {
+      ByteBuffer.wrap(content).putFloat(content.length - 8 * (130 - row) + 4, -1);
+    }
+
+    DataSplit data = DataSources.open(write(content), SEED);
+
+    assertThat(rowsOf(data.validation())).hasSize(7).noneMatch(row -> row % 3 == 0);
+    assertThat(rowsOf(data.test())).hasSize(20).noneMatch(row -> row % 3 == 0);
+    assertThat(rowsOf(data.train())).hasSize(93);
+    assertThat(data.notes()).singleElement().asString().startsWith("34 training samples");
   }
 
   @Test

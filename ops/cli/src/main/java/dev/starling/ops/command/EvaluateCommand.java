@@ -2,6 +2,7 @@ package dev.starling.ops.command;
 
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.data.DataSet;
+import dev.starling.data.DatasetReference;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
 import dev.starling.data.source.DataSource;
@@ -164,9 +165,9 @@ public final class EvaluateCommand extends BaseCommand implements Runnable {
                 .withOptions(Map.of("target", target, "header", header, "encoding", encoding));
     EvaluatedModel evaluated =
         EvaluatedModel.find(new EvaluatedModel.Wanted(file, source, model, seed, part));
-    Path dataset = evaluated.samples().datasetFile();
+    DatasetReference dataset = evaluated.samples().dataset();
     if (dataset != null && data == null) {
-      StoredCode.requireTrust(file, "dataset:" + dataset, "name the data with --data, or ");
+      StoredCode.requireTrust(file, "dataset:" + dataset.file(), "name the data with --data, or ");
     }
     if (dataset != null && wantsImportance) {
       throw new IllegalArgumentException("--importance needs columns, which a dataset: file lacks");

@@ -19,6 +19,7 @@ import dev.starling.model.Models;
 import dev.starling.ops.options.TrainKeyOption;
 import dev.starling.ops.results.TrainedData;
 import dev.starling.run.RunDescription;
+import dev.starling.run.RunModel;
 import dev.starling.run.shard.TablePlan;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.StoredSplit;
@@ -211,7 +212,9 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
     override(overrides, TrainKeyOption.MODEL, wanted.model());
     RunDescription run = describe(config, wanted, overrides);
     DataSplit split = scaledForModel(run);
-    ModelDescription description = ModelDescription.of("", run.model(), split.schema());
+    ModelDescription description =
+        ModelDescription.of(
+            "", run.model(), RunModel.of(run, Optional.empty()), split.schema(), List.of());
     float[] values = SavedModel.readTheta(theta);
     if (values.length != description.parameters()) {
       throw new DataException(

@@ -18,6 +18,7 @@ import dev.starling.ops.results.Outcome;
 import dev.starling.ops.runs.RunId;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.training.RunFollower;
+import dev.starling.run.ModuleChecks;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.trial.RealTrials;
@@ -84,7 +85,9 @@ final class ExperimentNodes implements RealTrials.Nodes, AutoCloseable {
     if (cluster != null && cluster.sends(asked, false)) {
       asked = asked.withData(asked.data().withSender(client.address()));
     }
-    RunDescription run = RunAssembly.open(asked).description();
+    RunAssembly assembly = RunAssembly.open(asked);
+    ModuleChecks.beforeTraining(assembly).ifPresent(console::warn);
+    RunDescription run = assembly.description();
     RunResult result = follow(run, reports);
     if (result.end() == RunEnd.STOPPED || !result.membershipEvents().departures().isEmpty()) {
       throw new RunFailedException(

@@ -46,7 +46,7 @@ record RowChunk(List<Slice> slices) {
     }
     return new DataSet(first.name(), first.layout(), 0, stored, new float[rows()])
         .withMissing(missing)
-        .withDatasetFile(first.datasetFile());
+        .withDataset(first.dataset());
   }
 
   /** Returns a column with only the values that these rows use, so that each is formatted once. */

@@ -46,7 +46,12 @@ public record ModelFiles(RunDirectory directory, ModelDescription model) {
             && ReadingVersion.of(run.data().source()).has(ReadingRule.PREPROCESSING);
     return new ModelFiles(
         directory,
-        ModelDescription.of(Versions.starling(), run.model(), data.schema(), assembly.embeddings())
+        ModelDescription.of(
+                Versions.starling(),
+                run.model(),
+                assembly.model(),
+                data.schema(),
+                assembly.embeddings())
             .withProfile(isProfiled ? ColumnProfile.of(data.schema(), data.train()) : List.of()));
   }
 

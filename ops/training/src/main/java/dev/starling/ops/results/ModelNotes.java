@@ -37,7 +37,9 @@ final class ModelNotes {
   ModelNotes(RunAssembly assembly) {
     run = assembly.description();
     ofScores = new ArrayList<>(assembly.screening().warnings());
-    if (!isTable(assembly.data())) {
+    if (assembly.data().train().dataset() != null) {
+      ofData = assembly.data().notes();
+    } else if (!isTable(assembly.data())) {
       ofData = List.of();
     } else if (assembly.start().isPresent()) {
       ofData = differencesFromStart(assembly);

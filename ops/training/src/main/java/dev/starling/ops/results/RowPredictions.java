@@ -32,7 +32,8 @@ public record RowPredictions(float[] targets, float[] outputs) {
     int[] rows = new int[Math.min(samples.size(), MAX_OUTPUTS / Math.max(1, samples.classes()))];
     Arrays.setAll(rows, row -> (int) ((long) row * samples.size() / rows.length));
     DataSet shown = rows.length == samples.size() ? samples : samples.subset(rows);
-    return new RowPredictions(targetsOf(shown), Evaluator.outputsOf(kind, theta, shown));
+    float[] targets = new float[shown.size()];
+    return new RowPredictions(targets, Evaluator.outputsOf(kind, theta, shown, targets));
   }
 
   /** Returns the predictions that the nodes made for a sharded table. */

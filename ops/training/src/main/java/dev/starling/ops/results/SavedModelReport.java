@@ -77,7 +77,7 @@ final class SavedModelReport {
                   .orElseGet(
                       () -> RowPredictions.of(assembly.model(), theta, assembly.data().test())));
     }
-    if (assembly.data().test().datasetFile() != null) {
+    if (assembly.data().test().dataset() != null) {
       return report; // Its samples have no columns.
     }
     return report.withImportances(

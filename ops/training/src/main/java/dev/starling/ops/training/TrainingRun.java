@@ -26,11 +26,13 @@ import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.LoadingLines;
 import dev.starling.ops.terminal.ShellWord;
 import dev.starling.run.LocalSurvey;
+import dev.starling.run.ModuleChecks;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.RunLock;
 import dev.starling.rundir.StoredSplit;
+import dev.starling.saved.NpyFile;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunEnd;
 import java.io.PrintStream;
@@ -152,6 +154,9 @@ public final class TrainingRun {
             ? opener.apply(run)
             : TrainedData.openAsStartModelDid(run, opener);
     requireClassesToReachAnAccuracy(assembly);
+    if (!request.isResumed()) {
+      ModuleChecks.beforeTraining(assembly).ifPresent(console::warn);
+    }
     return assembly;
   }
 
@@ -244,6 +249,9 @@ public final class TrainingRun {
     text.println(where());
     page.offer(directory);
     page.enter(isStopped ? "stopped" : "finished");
+    if (!isStopped && Files.isRegularFile(directory.stateDict())) {
+      ModuleChecks.afterTraining(assembly, NpyFile.read(directory.model()), directory.stateDict());
+    }
     if (!isStopped) {
       requireNotStopped(run.id(), outcome.stoppedBy());
     }
@@ -411,7 +419,7 @@ public final class TrainingRun {
                   NumberFormats.learners(run.learners()),
                   run.learners() == 1 ? "has" : "share",
                   assembly.trainingRows(),
-                  assembly.data().train().datasetFile() == null
+                  assembly.data().train().dataset() == null
                       ? " with " + NumberFormats.features(featureCount(assembly))
                       : "",
                   run.data().split(),

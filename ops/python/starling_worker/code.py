@@ -1,6 +1,7 @@
 """Loads the user's code that Java's `PythonCode` names."""
 from __future__ import annotations
 
+import contextlib
 import importlib
 import os
 import pickle
@@ -8,7 +9,7 @@ import re
 import sys
 import time
 import types
-from typing import Any, Mapping
+from typing import Any, Iterator, Mapping
 
 from . import Refusal
 
@@ -72,6 +73,24 @@ def load(path: str, name: str) -> Any:
     if name not in _loaded.names:
         raise Refusal(f"{path} does not define '{name}'")
     return _loaded.names[name]
+
+
+@contextlib.contextmanager
+def unloaded() -> Iterator[None]:
+    """Makes `load` run the file and its neighbours again, and returns to the first objects afterwards."""
+    global _loaded
+    first, search_path = _loaded, list(sys.path)
+    assert first is not None
+    modules = {name: sys.modules[name] for name in first._modules()}
+    first.forget()
+    _loaded = None
+    try:
+        yield
+    finally:
+        if _loaded is not None:
+            _loaded.forget()
+        _loaded, sys.path[:] = first, search_path
+        sys.modules.update(modules)
 
 
 def loaded_files() -> list[str]:

@@ -1,0 +1,158 @@
+"""The role of Java's `TorchModel`: computes the losses, gradients and predictions of a user's module."""
+from __future__ import annotations
+
+import contextlib
+import ctypes
+import functools
+import gc
+import io
+import math
+import struct
+import sys
+import warnings
+
+from . import BaseSession, Channel, Refusal, code, remove_openmp_file, texts
+
+try:
+    import torch
+except ModuleNotFoundError as missing:
+    raise Refusal(f"{sys.executable} cannot import PyTorch ({missing}): install it, or set STARLING_PYTHON to a Python"
+                  " that has it") from None
+
+from .check import Check
+from .dataset import Samples
+from .instance import Instance, Recipe
+from .objective import Batch
+from .replica import Repeat, Replica
+
+# The seed, the learner, the number of rows, and whether they have weights.
+_REQUEST = struct.Struct(">QiIi")
+_LOSS = struct.Struct(">d")
+_ROW_FEATURE = 1  # as in Java's DatasetFile
+
+# A lane has one core.
+torch.set_num_threads(1)
+remove_openmp_file()
+# Every batch frees its activations, which malloc would return to the kernel and then fault in again.
+for _parameter, _bytes in ((-1, 1 << 30), (-3, 32 << 20)):  # M_TRIM_THRESHOLD, M_MMAP_THRESHOLD
+    ctypes.CDLL(None).mallopt(_parameter, _bytes)
+gc.freeze()
+# PyTorch's losses only warn before they compare all pairs of samples.
+warnings.filterwarnings("error", "Using a target size")
+
+
+class Session(BaseSession):
+    """Java calls `build`, shares the memory, calls `bind`, and then the other methods in any order.
+
+    `train` and `predict` return nothing if Java must write θ and the batch again, and repeat the call.
+    """
+
+    def __init__(self, channel: Channel) -> None:
+        super().__init__(channel)
+        self._undo = contextlib.ExitStack()
+        self._samples: Samples | None = None
+
+    def build(self, argument: bytes) -> str:
+        """Makes the module, and returns a line for each tensor in θ."""
+        self._path, name, query, features, classes, seed, version, has_loss = texts(argument)
+        options = dict(option.split("=", 1) for option in query.split("&") if option)
+        self._shape = [int(size) for size in options.get("shape", features).split("x")]
+        if math.prod(self._shape) != int(features):
+            raise Refusal(f"shape={options['shape']} does not fit the {features} features of a sample")
+        device = None if options.get("device", "cpu") == "cpu" else torch.device(options["device"])
+        self._recipe, self._seed = Recipe(name, options.get("loss"), int(features), int(classes), device), int(seed)
+        # What the file draws at its top level must not depend on the run that loads it first.
+        self._recipe.seed(0)
+        instance = self._make(self._seed)
+        # The user's file stays loaded, and its modules may serve the next run.
+        self._undo.callback(instance.restore_modes)
+        self._replica = Replica(self._recipe, instance, has_loss == "true", version == "1")
+        self._undo.callback(self._replica.close)
+        return "\n".join(part.describe() for part in self._replica.tensors.parts)
+
+    def _make(self, seed: int) -> Instance:
+        return Instance(self._recipe, functools.partial(code.load, self._path), seed)
+
+    def bind(self, _: bytes) -> None:
+        self._theta, gradient, inputs, targets, self._weights, predictions = (
+            torch.frombuffer(memory, dtype=torch.float32) for memory in self.shared)
+        features = inputs.view(-1, *self._shape)
+        # Slicing takes a twentieth of a small model's step. The user's code gets aliases, which it may reshape.
+        self._rows = functools.lru_cache(4)(lambda rows: (features[:rows], targets[:rows]))
+        self._predictions = predictions.view(-1, max(1, self._recipe.classes))
+        self._replica.bind(self._theta, gradient)
+
+    def _close(self) -> None:
+        self._undo.close()
+
+    def initialise(self, seed: bytes) -> None:
+        self._replica.tensors.initialise()
+        if int(seed) != self._seed:
+            # The new module may share tensors with this one, such as a pretrained part, or may be this one.
+            self._replica.tensors.initialise(self._make(int(seed)))
+            self._replica.discard_changes()
+
+    def open_dataset(self, argument: bytes) -> None:
+        """Takes the samples of the following batches from a file, or from Java if the argument is empty."""
+        path, *rest = texts(argument)
+        self._samples = Samples(path, rest[0] == "true", rest[1:]) if path else None
+
+    def train(self, request: bytes) -> bytes | None:
+        """Returns the loss, and the indices of the trained tensors that have no gradient."""
+        seed, learner, rows, is_weighted = _REQUEST.unpack(request)
+        try:
+            loss, missing = self._replica.train(learner, seed, lambda: self._batch(rows, is_weighted))
+        except Repeat:
+            return None
+        return _LOSS.pack(loss) + struct.pack(f">{len(missing)}i", *missing) if missing else _LOSS.pack(loss)
+
+    def predict(self, request: bytes) -> bytes | None:
+        """Also writes the targets that came with the inputs, because a Dataset may draw them."""
+        rows = _REQUEST.unpack(request)[2]
+        try:
+            predictions, batch = self._replica.predict(lambda: self._batch(rows, False))
+        except Repeat:
+            return None
+        self._predictions[:rows].copy_(predictions)
+        self._rows(rows)[1].copy_(batch.targets)
+        return b"\1"
+
+    def state_dict(self, _: bytes) -> bytes:
+        file = io.BytesIO()
+        torch.save(self._replica.state_dict(), file)
+        return file.getvalue()
+
+    def check_training(self, request: bytes) -> str:
+        """Returns a warning after a mark, since an empty reply would ask for a repetition."""
+        return "\1" + self._check(request).training()
+
+    def check_export(self, request: bytes) -> str:
+        """The path of model.pt follows the request."""
+        self._check(request).export(request[_REQUEST.size:].decode())
+        return "\1"
+
+    def _check(self, request: bytes) -> Check:
+        seed, _, rows, is_weighted = _REQUEST.unpack_from(request)
+        self._recipe.seed(seed)
+        return Check(self._replica, self._theta, self._batch(rows, is_weighted), self._independent_instance)
+
+    def _independent_instance(self) -> Instance | None:
+        """Runs the file again if its objects are in use, such as a module or a pretrained part."""
+        taken = {id(entry.tensor) for entry in self._replica.instance.entries()}
+        instance = self._make(self._seed)
+        if taken.isdisjoint(id(entry.tensor) for entry in instance.entries()):
+            return instance
+        self._replica.discard_changes()
+        self._recipe.seed(0)
+        with code.unloaded():
+            instance = self._make(self._seed)
+        return instance if taken.isdisjoint(id(entry.tensor) for entry in instance.entries()) else None
+
+    def _batch(self, rows: int, is_weighted: bool) -> Batch:
+        features, targets = self._rows(rows)
+        weights, device = self._weights[:rows] if is_weighted else None, self._recipe.device
+        if device is not None:
+            targets, weights = targets.to(device), None if weights is None else weights.to(device)
+        if self._samples is not None:
+            return self._samples.batch(features[:, _ROW_FEATURE].long(), targets, weights, device)
+        return Batch((features.detach() if device is None else features.to(device),), targets, weights)

@@ -1,0 +1,156 @@
+"""The labels of Python data: their classes, what a loss gets, and how a worker notices other samples."""
+import json
+from pathlib import Path
+
+import numpy
+import pytest
+
+import starling
+from starling._objects import Objects
+
+torch = pytest.importorskip("torch")
+pytest.importorskip("cloudpickle")
+nn, functional = torch.nn, torch.nn.functional
+
+QUICK = {"learners": 2, "updates": 60, "lr": 0.2, "no_baselines": True, "output__report": False}
+
+
+@pytest.fixture(autouse=True)
+def in_a_new_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    torch.manual_seed(1)
+
+
+def stored(data, **arguments):
+    return Objects({"data": data, "model": nn.Identity, **arguments}, Path("files"))
+
+
+def batch_of(objects, *rows):
+    """Returns a worker's batch. Its targets are 7, unless it takes them from the samples."""
+    from starling_worker.dataset import Samples
+    samples = Samples(objects.arguments["data"].removeprefix("dataset:"), True, list(map(str, objects.classes)))
+    return samples.batch(torch.tensor(rows), torch.full((len(rows),), 7.0), None, None)
+
+
+def hinge(output, target):
+    return (1 - output.squeeze(1) * target).relu().mean()
+
+
+def penalized(output, target, model):
+    return sum(each.square().sum() for each in model.parameters()) + functional.cross_entropy(
+        output, target, ignore_index=-1)
+
+
+@pytest.mark.parametrize("as_dataset", [False, True])
+@pytest.mark.parametrize("labels, loss, classes, given", [
+    ([0.0, 1.0, 1.0], nn.BCEWithLogitsLoss(), [0, 1], [0, 1, 1]),
+    ([0.25, 0.75, 1.0], nn.BCELoss(), [0, 1], [0.25, 0.75, 1]),
+    ([-1.0, 1.0, 1.0], nn.SoftMarginLoss(), [-1, 1], [-1, 1, 1]),
+    ([0.0, 2.0, 1.0], lambda output, target: functional.cross_entropy(output, target.long()), [0, 1, 2], None),
+    ([0.0, 1.0, 1.0], nn.MSELoss(), [], None),
+    ([0.0, 2.0, 5.0], lambda output, target: functional.binary_cross_entropy(output, (target > 0).float()), [], None),
+    ([-1, 1, 1], hinge, [-1, 1], [-1, 1, 1]),
+    ([-1, 1, 1], nn.CrossEntropyLoss(), [-1, 1], None),
+    ([-1, 1, 1], nn.BCEWithLogitsLoss(), [-1, 1], None),
+    ([0, -100, 2], nn.CrossEntropyLoss(), [0, 1, 2], [0, -100, 2]),
+    ([0, -100, 2], None, [0, 1, 2], None),
+    ([0, 255, 1], nn.CrossEntropyLoss(ignore_index=255), [0, 1], [0, 255, 1]),
+    ([0, -1, 1], penalized, [0, 1], [0, -1, 1])])
+def test_a_loss_gets_the_users_labels_unless_it_needs_class_indices(labels, loss, classes, given, as_dataset):
+    inputs = torch.ones(3, 2)
+    objects = stored(list(zip(inputs, labels)) if as_dataset else (inputs, labels), loss=loss)
+
+    found = batch_of(objects, 0, 1, 2).labels
+
+    assert objects.classes == classes and (found if found is None else found.tolist()) == given
+
+
+class Flipped(torch.utils.data.Dataset):
+    """Draws each label with its input, from a generator that no seed reaches."""
+
+    def __init__(self, count):
+        self.rows, self.generator = torch.rand(count, 4) + 0.2, numpy.random.default_rng(count)
+
+    def __len__(self):
+        return len(self.rows)
+
+    def __getitem__(self, index):
+        sign = self.generator.choice([-1, 1])
+        return self.rows[index] * sign, "up" if sign > 0 else "down"
+
+
+def test_drawn_labels_are_trained_and_scored_with_their_own_inputs():
+    run = starling.simulate(Flipped(200), model=lambda: nn.Linear(4, 2), **QUICK)
+
+    assert run.summary["accuracy"]["min"] == 1 and run.model.evaluate(Flipped(50))["accuracy"] == 1
+    assert "augmented too" in " ".join(run.summary["notes"])
+
+
+@pytest.mark.parametrize("loss", [None, nn.CrossEntropyLoss()])
+def test_ignored_labels_add_nothing_even_if_a_batch_has_no_others(loss):
+    labels = torch.arange(600) % 3
+    inputs = torch.eye(3)[labels] + torch.randn(600, 3) / 10
+    labels[torch.rand(600) < 0.8] = -100
+
+    run = starling.simulate((inputs, labels), model=lambda: nn.Linear(3, 3), loss=loss, batch=4, **QUICK)
+
+    assert run.summary["accuracy"]["min"] == 1
+    assert run.model.evaluate()["samples"] == round(int((labels >= 0).sum()) / 5)
+
+
+class Files(torch.utils.data.Dataset):
+    def __init__(self, noise):
+        self.folder, self.noise = Path.cwd(), noise
+
+    def __len__(self):
+        return 4
+
+    def __getitem__(self, index):
+        values = numpy.load(self.folder / f"{index}.npy")
+        return values + self.noise * numpy.random.normal(size=8) if self.noise else values, index % 2
+
+
+@pytest.mark.parametrize("noise", [0, 0.5])
+def test_a_changed_file_gives_the_data_another_name_and_stops_a_worker_that_has_the_old_one(noise):
+    from starling_worker import Refusal
+    for index in range(4):
+        numpy.save(f"{index}.npy", numpy.arange(8.0))
+    first = stored(Files(noise))
+    assert stored(Files(noise)).arguments == first.arguments
+    numpy.save("1.npy", numpy.arange(8.0) * (1 + 1e-6))
+    numpy.save("2.npy", numpy.arange(8.0)[[0, 1, 2, 3, 4, 5, 7, 6]])
+
+    assert stored(Files(noise)).arguments["data"] != first.arguments["data"]
+    assert batch_of(first, 0, 1, 3).targets.tolist() == [0, 1, 1]
+    with pytest.raises(Refusal, match="sample 2 of the train set differs"):
+        batch_of(first, 0, 2)
+
+
+def image_folder(root, names):
+    """The brightness of an image tells its class."""
+    torchvision = pytest.importorskip("torchvision")
+    for name in names:
+        Path(root, name).mkdir(parents=True)
+        for index in range(12):
+            image = torch.zeros(1, 2, 2)
+            image.view(-1)["abcd".index(name)] = 1
+            torchvision.utils.save_image(image, f"{root}/{name}/{index}.png")
+    return torchvision.datasets.ImageFolder(root, torchvision.transforms.ToTensor())
+
+
+def test_classes_of_image_folders_are_matched_by_name_also_after_the_run():
+    train, test = image_folder("train", "abc"), image_folder("test", "bc")
+
+    run = starling.simulate(train, test=torch.utils.data.Subset(test, range(3, 20)),
+                            model=lambda: nn.Sequential(nn.Flatten(), nn.Linear(12, 3)), **QUICK)
+
+    assert run.summary["accuracy"]["min"] == 1 and run.model.evaluate(image_folder("later", "c"))["accuracy"] == 1
+    assert test[0][1] == 0 and json.loads((run.directory / "class_to_idx.json").read_text()) == train.class_to_idx
+    with pytest.raises(ValueError, match="'test' has the class 'd', which the training set lacks"):
+        stored(train, test=image_folder("other", "ad"))
+
+
+def test_joined_image_folders_get_the_classes_of_all():
+    data = image_folder("first", "bc") + image_folder("second", "ac")
+
+    assert batch_of(stored(data), 0, 12, 24, 36).targets.tolist() == [1, 2, 0, 2]
