@@ -120,6 +120,13 @@ def local_size(variables: Mapping[str, str]) -> int:
     return _count(variables, "STARLING_LOCAL_SIZE") or 1
 
 
+def is_first_rank(variables: Mapping[str, str]) -> bool:
+    """Returns whether this process is rank 0 of several that torchrun or Slurm has started."""
+    job = _torchrun_job(variables) or _slurm_job(variables)
+    return (job is not None and job.processes > 1 and local_rank(variables) == restarts(variables) == 0
+            and _count(variables, "RANK" if job.launcher == "torchrun" else "SLURM_PROCID") == 0)
+
+
 def restarts(variables: Mapping[str, str]) -> int:
     return _count(variables, "STARLING_RESTARTS") or 0
 

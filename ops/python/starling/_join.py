@@ -2,18 +2,20 @@
 from __future__ import annotations
 
 import functools
+import itertools
 import os
 import sys
 from typing import TYPE_CHECKING, Any, Iterable, Literal, Mapping, NoReturn, Sequence
 
 from . import _adam_correction, _outer_gain
-from ._environment import with_defaults
+from ._environment import is_first_rank, with_defaults
 from ._errors import StarlingError
 from ._exclusion import Exclusion
 from ._job_record import MemberRecord
 from ._log import LOG
 from ._member import Member, TooLate, members_of_this_thread, saved_progress
 from ._optimizers import optimizers_and_wrappers, steps_in_state, unwrapped_optimizers
+from ._origin import Origin, origin_of
 from ._parameters import Parameters
 from ._rank_member import RankMember
 from ._rank_parameters import RankParameters
@@ -27,6 +29,9 @@ if TYPE_CHECKING:
     from torch.optim import Optimizer
 
     from ._torch_outer_gain import OuterGain
+
+# Counts this process's joins. Only the first can be the start of its job.
+_JOINS = itertools.count()
 
 
 def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
@@ -46,9 +51,9 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
          **options: str | float | os.PathLike[str] | Sequence[str] | None) -> Member:
     """Starts a node, joins a group, and mixes the peers' models into `model` before each optimizer step.
 
-    If the group already has members, `model` holds their parameters and buffers on return. Members that start
-    together take the model that has been trained longest, and on a tie that of the oldest member. For a keyword,
-    None selects the default.
+    The members take the model that has been trained longest, so a newcomer's `model` holds the group's parameters and
+    buffers on return. Among untrained models, loaded weights win over fresh ones. For a keyword, None selects the
+    default.
 
     Args:
         model: a `torch.nn.Module`, a NumPy array, or a dict of NumPy arrays. Arrays must be updated in place.
@@ -65,7 +70,7 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
         join_timeout: longest wait in seconds for the members and their model; by default 300.
         state: a result of `Member.state_dict`, to resume a job. Load the model and the optimizer first. Without it,
             `progress` begins at 0, and the optimizer's step count tells how long the model has been trained. Weights
-            without either count as fresh.
+            without either count as untrained.
         exclude: names of tensors or submodules that are neither mixed, copied nor compared, such as
             `["head", "*.cache"]`. All members must exclude the same, and a name that matches nothing is an error.
         buffers: whether buffers are copied at `join`, and the running statistics of BatchNorm layers are mixed.
@@ -131,11 +136,24 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
         If both launchers are in use, torchrun's variables count. With a separate torchrun on each machine, Slurm's
             count if the script names its `group`.
 
+    Initial weights:
+        One member with pretrained weights is enough, whichever joins first. Of untrained models, the group takes the
+            one with the most tensors that look loaded, then that of a launcher's rank 0 if `min_members` waits for it,
+            then the one that was written most often, and then that of the oldest member.
+        A load shows in the writes of `load_state_dict`, or in a trained normalization layer, as after
+            `from_pretrained`. NumPy arrays never look loaded.
+        Weights that `load_state_dict` or `paused` changes between `join` and the first step win too, unless the
+            member has joined a trained model.
+        Loaded weights do not replace a trained model, so a restarted member may load them again. The exception is a
+            launcher's rank 0, which replaces the models of members that began while it was loading.
+        Frozen parameters are not copied: load them on all members.
+
     What is shared:
         Parameters with `requires_grad` at `join` are mixed, and so are `running_mean` and `running_var`. The
             optimizer's state stays local, but copies of the weights in it receive the same moves. Such copies are
             recognized by their values: float32 master weights, Lookahead's slow weights, or the initial weights.
-            The iterate of a schedule-free optimizer is one too. Call such an optimizer's `eval()` before `finish`.
+            The iterate of a schedule-free optimizer is one too. Its `eval()` may precede or follow `finish`. Between
+            two calls of `finish`, it gives each member a noisier model than their mean.
         Frozen parameters, as with LoRA, must be equal on all members, which `join` checks by a hash. After unfreezing
             layers, leave and join a new group.
         Other buffers are copied exactly whenever a member takes a peer's model, and stay local in between. Their
@@ -218,7 +236,8 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
                     "replace=False to keep both", group)
         earlier.leave()
         earlier._leave_reason = "after a later join has replaced this member: pass replace=False to that join"
-    start = functools.partial(_start, parameters, observer, directory, progress, age, gain, {
+    origin = origin_of(age, observer.load_signs, is_first_rank(os.environ), (min_members or 1) > 1, next(_JOINS) == 0)
+    start = functools.partial(_start, parameters, observer, directory, progress, origin, gain, {
         "group": group, "nodes": nodes, "bind": bind, "min_members": min_members, "join_timeout": join_timeout,
         "staleness_target": staleness_target, "equal_weight": bool(equal_weight) or None,
         "pushes_per_step": pushes_per_step, "bits": bits, "max_lead": max_lead, "transport": transport, "mtu": mtu,
@@ -236,7 +255,7 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
 
 
 def _start(parameters: Parameters, observer: Observer, directory: str | os.PathLike[str] | None, progress: int,
-           age: int, gain: OuterGain | None, options: dict[str, Any]) -> Member:
+           origin: Origin, gain: OuterGain | None, options: dict[str, Any]) -> Member:
     """Starts the member, unless this process has been restarted after the end of training."""
     record = MemberRecord(os.environ, options["group"])
     if record.is_too_late():
@@ -246,7 +265,7 @@ def _start(parameters: Parameters, observer: Observer, directory: str | os.PathL
         LOG.info("starling: this member had peers on other machines, and after its restart does not train alone")
         options["min_members"] = (options["min_members"] or 1) + 1
     try:
-        return Member(parameters, observer, directory, progress, age, options, record, gain)
+        return Member(parameters, observer, directory, progress, origin, options, record, gain)
     except TooLate:
         _exit_late(record)
     except StarlingError:

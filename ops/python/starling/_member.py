@@ -20,6 +20,7 @@ from ._log import LOG
 from ._metrics import Metrics, key_of
 from ._node import HUNG_SECONDS, NodeProcess, Supervisor, command_line
 from ._notices import FinishWait, Notices
+from ._origin import LATE_LOAD_SCORE, Origin
 from ._parameters import Parameters
 from ._queues import Queues
 from ._shared_file import Header, SharedFile, create_file
@@ -54,7 +55,7 @@ class Member:
     """
 
     def __init__(self, parameters: Parameters, observer: Observer, directory: str | os.PathLike[str] | None,
-                 progress: int, age: int, options: Mapping[str, Any], record: MemberRecord,
+                 progress: int, origin: Origin, options: Mapping[str, Any], record: MemberRecord,
                  gain: OuterGain | None) -> None:
         layout = {"version": header.VERSION, **parameters.layout()}
         if not layout["tensors"]:
@@ -81,7 +82,7 @@ class Member:
             MEMBERS.add(self)
             cleanup.callback(self._disconnect)
             file = cleanup.enter_context(create_file(directory))
-            self._supervisor = self._start(file, layout, command_line(file, options), progress, age, gain)
+            self._supervisor = self._start(file, layout, command_line(file, options), progress, origin, gain)
             cleanup.callback(self._supervisor.stop)
             if progress:
                 self._await_heartbeats()
@@ -90,13 +91,13 @@ class Member:
             record.note_join(self.size)
             self._first_progress = self.progress()
             self._intervals = Intervals(self._first_progress)
-            self._log_join(age)
+            self._log_join(origin.age)
             self._notices = Notices(self._group, self.size, options.get("staleness_target"),
                                     options.get("pushes_per_step"))
             self._cleanup = cleanup.pop_all()
 
     def _start(self, file: IO[bytes], layout: Mapping[str, Any], command: list[str], progress: int,
-               age: int, gain: OuterGain | None) -> Supervisor:
+               origin: Origin, gain: OuterGain | None) -> Supervisor:
         assert self._parameters
         node = NodeProcess(command, file, layout)
         try:
@@ -110,7 +111,9 @@ class Member:
             self._queues = Queues(shared, self._parameters, layout["tensors"],
                                   mapped["offsets"][:len(layout["tensors"])], gain)
             self._words[header.RESUMED_PROGRESS] = progress
-            self._words[header.RESUMED_AGE] = age
+            self._words[header.RESUMED_AGE] = origin.age
+            self._words[header.LOAD_SCORE] = origin.load_score
+            self._words[header.LOADING_SINCE_MS] = origin.loading_since_ms
             self._words[header.RESTARTED] = self._record.is_rejoining
             self._words[header.LOADED] = 1
             joined = node.await_event("joined", self._serve)
@@ -135,6 +138,7 @@ class Member:
         steps = OptimizerSteps(self._optimizers, self._before_step, self._after_step,
                                rule, lambda: (self.size, self.progress()), count)
         steps.install(self._cleanup)
+        self._observer.watch(self._cleanup)
 
     def _before_load(self, may_round: bool = False) -> None:
         if self._queues:
@@ -159,10 +163,10 @@ class Member:
             LOG.warning("starling: the loaded weights, trained for %d steps, were replaced by the group's model from "
                         "%s, which has been trained at least as long. This is expected when a job restarts. If these "
                         "weights belong to another job, give that job its own group name", age, donor)
-        elif self._was_replaced and self._observer.has_loaded_weights:
+        elif self._was_replaced and self._observer.load_signs.tensors:
             LOG.warning("starling: this member's weights seem to have been loaded, and were replaced by the group's "
-                        "model from %s. This is expected when a job restarts. To begin with these weights, load them "
-                        "on all members, or pass state or a loaded optimizer, without which they count as fresh", donor)
+                        "model from %s, which has been trained or loaded too. This is expected when a job restarts. If "
+                        "the group began without these weights, let it wait for them with min_members", donor)
 
     def _work_in_background(self) -> bool:
         """Runs on the supervisor's thread. Returns whether to call it again at once."""
@@ -413,12 +417,16 @@ class Member:
 
         The mean leaves out a model that has diverged, and replaces it. If all have diverged, the result is 0.
         Tensors that are only copied, such as most buffers, are taken from one member.
+
+        With a schedule-free optimizer, the result is the mean of the weights that its `eval()` gives, whether the
+        script calls that before or after. The optimizer stays in its mode.
         """
         if self._pause_depth or not self._queues:
             raise StarlingError(f"finish() cannot be called inside paused() or {self._leave_reason}")
         self._queues.refuse_reentry("finish()")
         self._observer.conclude(self._steps)
         self._queues.begin_finish()
+        self._observer.before_mean()
         self._follow_group()
         self._words[header.FINISH] += 1
         try:
@@ -448,7 +456,6 @@ class Member:
         self._record.update(has_finished=models > 0)
         if models > 1:
             LOG.info("starling: the model is now the mean of %d members' models", models)
-            self._observer.after_mean()
         return models
 
     def leave(self) -> None:
@@ -478,6 +485,9 @@ class Member:
             self._observer.before_step(optimizer)
         self._follow_group()
         self._queues.begin_step(optimizer)
+        if not self._steps and self._queues.has_new_load() and self._words[header.LOAD_SCORE] != LATE_LOAD_SCORE:
+            self._words[header.LOAD_SCORE] = LATE_LOAD_SCORE
+            self._await_heartbeats()
         mixed = time.perf_counter()
         self._hook_seconds += mixed - start
         if self._must_wait() or self._header.unordered[header.RESETS] != self._resets.count or self._resets.behind:

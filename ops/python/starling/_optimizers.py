@@ -63,29 +63,29 @@ def hooked(optimizer: Any, before: Callable[[], None], after: Callable[[], None]
         after()
         return result
 
-    with wrapped_step(optimizer, around):
+    with wrapped(optimizer, "step", around):
         yield
 
 
 @contextlib.contextmanager
-def wrapped_step(optimizer: Any, around: Callable[[Callable[[], Any]], Any]) -> Iterator[None]:
-    """Passes each `optimizer.step()` within the block to `around`, which must call it."""
-    original, was_replaced = optimizer.step, "step" in vars(optimizer)
+def wrapped(optimizer: Any, name: str, around: Callable[[Callable[[], Any]], Any]) -> Iterator[None]:
+    """Passes each call of the optimizer's method within the block to `around`, which must make it."""
+    original, was_replaced = getattr(optimizer, name), name in vars(optimizer)
     active = [around]
 
     # Schedulers need `step` to be a bound method with the original's attributes.
     @functools.wraps(original)
-    def step(_: Any, *args: Any, **kwargs: Any) -> Any:
+    def call(_: Any, *args: Any, **kwargs: Any) -> Any:
         return active[0](lambda: original(*args, **kwargs)) if active else original(*args, **kwargs)
 
-    optimizer.step = method = types.MethodType(step, optimizer)
+    setattr(optimizer, name, method := types.MethodType(call, optimizer))
     try:
         yield
     finally:
         # A scheduler may have wrapped the method since. It then stays in place, and only calls the original.
         active.clear()
-        if vars(optimizer).get("step") is method:
+        if vars(optimizer).get(name) is method:
             if was_replaced:
-                optimizer.step = original
+                setattr(optimizer, name, original)
             else:
-                del optimizer.step
+                delattr(optimizer, name)

@@ -73,6 +73,10 @@ class Queues:
         if self._gain:
             self._gain.before_load(may_round)
 
+    def has_new_load(self) -> bool:
+        """Returns whether the script has changed the weights shortly before the step that has begun."""
+        return self._load_check.is_watching
+
     def begin_finish(self) -> None:
         """Suspends the checks for `finish`, which replaces the weights on request, until the next step or load."""
         self._step_check.is_idle = self._load_check.is_watching = False

@@ -179,6 +179,8 @@ class RankMember(Member):
         if self._pause_depth or self._has_left:
             raise StarlingError(f"finish() cannot be called inside paused() or {self._leave_reason}")
         self._conclude()
+        if not self._member:
+            self._observer.before_mean()
         return self._together("finish()", lambda: self._leader.finish(timeout))
 
     def leave(self) -> None:

@@ -6,15 +6,19 @@ import sys
 from typing import Any, Callable, Sequence
 
 from ._log import LOG
-from ._optimizers import hooked, unwrapped_optimizers, wrapped_step
+from ._optimizers import hooked, unwrapped_optimizers, wrapped
+from ._origin import LoadSigns
 from ._step_scaling import Rule, StepScaling
 
 
 class Observer:
     """Watches the training for mistakes. This base class, for NumPy, knows of none."""
 
-    # Whether the weights at `join` seem to have been loaded or trained.
-    has_loaded_weights = False
+    # Of the weights before `join`.
+    load_signs = LoadSigns()
+
+    def watch(self, cleanup: contextlib.ExitStack) -> None:
+        """Adds the observer's own hooks, which `cleanup` removes."""
 
     def review(self) -> None:
         """Looks at the model and the optimizers, once the member has joined."""
@@ -25,8 +29,8 @@ class Observer:
     def after_step(self, optimizer: Any, steps: int) -> None:
         """Runs after each step. `steps` counts those of this optimizer, which is None for `Member.step`."""
 
-    def after_mean(self) -> None:
-        """Runs when `finish` has set the weights to the mean of several models."""
+    def before_mean(self) -> None:
+        """Runs before `finish` averages the weights."""
 
     def conclude(self, steps: int) -> None:
         """Runs when the member finishes or leaves after so many steps."""
@@ -96,7 +100,7 @@ class OptimizerSteps:
         for index, optimizer in enumerate(self._optimizers):
             cleanup.enter_context(hooked(optimizer, _eager(self._before, index), _eager(self._after, index)))
             if self._scalings:
-                cleanup.enter_context(wrapped_step(optimizer, self._scalings[index].restoring))
+                cleanup.enter_context(wrapped(optimizer, "step", self._scalings[index].restoring))
 
     def _before(self, index: int) -> None:
         self._is_stepping[index] = True

@@ -7,14 +7,16 @@ from __future__ import annotations
 
 from typing import Sequence
 
+from ._origin import LoadSigns
 from ._torch_selection import Entry
 
 
-def look_loaded(trained: Sequence[Entry]) -> bool:
-    """Returns whether the model, or a part such as its backbone, holds values that no initialization would give it."""
-    return any(map(_is_loaded_vector, trained)) or (
-        any(_writes(entry) > 1 for entry in trained) and all(map(_is_overwritten, trained))
-        and not any(map(_is_initial_constant, trained)))
+def load_signs(trained: Sequence[Entry]) -> LoadSigns:
+    """Counts tensors, because all members may load a backbone, and one of them the whole model."""
+    is_all_loaded = (any(_writes(entry) > 1 for entry in trained) and all(map(_is_overwritten, trained))
+                     and not any(map(_is_initial_constant, trained)))
+    return LoadSigns(len(trained) if is_all_loaded else sum(map(_is_loaded_vector, trained)),
+                     sum(map(_writes, trained)))
 
 
 def _is_loaded_vector(entry: Entry) -> bool:

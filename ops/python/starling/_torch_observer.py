@@ -1,6 +1,7 @@
 """Decides when the training of a PyTorch module is audited."""
 from __future__ import annotations
 
+import contextlib
 from typing import Any, Sequence
 
 import torch
@@ -8,7 +9,8 @@ import torch
 from ._errors import StarlingError
 from ._steps import Observer
 from ._torch_audit import Audit
-from ._torch_loaded import look_loaded
+from ._torch_evaluation import EvaluationWeights
+from ._torch_loaded import load_signs
 from ._torch_parameters import TorchParameters
 from ._torch_selection import Selection
 from ._torch_wrappers import reshard
@@ -21,12 +23,16 @@ class TorchObserver(Observer):
 
     def __init__(self, selection: Selection, parameters: TorchParameters, optimizers: Sequence[Any],
                  ranks: int) -> None:
-        self.has_loaded_weights = look_loaded(selection.trained)
+        self.load_signs = load_signs(selection.trained)
         self._model = selection.model
         self._parameters = parameters
         self._optimizers = optimizers
+        self._evaluation = EvaluationWeights(selection.trained, parameters.state_copies)
         self._audit = Audit(selection, optimizers, ranks)
         self._group_counts = [0] * len(optimizers)
+
+    def watch(self, cleanup: contextlib.ExitStack) -> None:
+        self._evaluation.watch(cleanup)
 
     def review(self, stepping: Any = None) -> None:
         self._group_counts = [len(optimizer.param_groups) for optimizer in self._optimizers]
@@ -42,6 +48,8 @@ class TorchObserver(Observer):
             raise StarlingError("optimizer.step() cannot be captured in a CUDA graph, because a replay would not "
                                 "gossip: capture only the forward and the backward pass")
         self._parameters.note_step(optimizer)
+        if self._evaluation.is_interrupted:
+            self._evaluation.resume(self._optimizers[optimizer])
         if len(self._optimizers[optimizer].param_groups) != self._group_counts[optimizer]:
             self.review(self._optimizers[optimizer])
 
@@ -53,8 +61,8 @@ class TorchObserver(Observer):
             self._audit.check_ddp()
             self.review(optimizer)
 
-    def after_mean(self) -> None:
-        self._parameters.state_copies.report_training_mode()
+    def before_mean(self) -> None:
+        self._evaluation.install()
 
     def conclude(self, steps: int) -> None:
         reshard(self._model)

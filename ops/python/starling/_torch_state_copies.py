@@ -47,7 +47,7 @@ class StateCopies:
     def __init__(self, entries: Sequence[Entry], optimizers: Sequence[Any]) -> None:
         self._entries = entries
         self._indices = {id(entry.tensor): index for index, entry in enumerate(entries)}
-        self._optimizers = optimizers
+        self.optimizers = optimizers
         self._kinds: set[Kind] = set()
         self._confirmed: set[Kind] = set()
         self._squared_starts: list[float] = []
@@ -58,7 +58,7 @@ class StateCopies:
 
     def note_start(self) -> None:
         """Notes the size of the weights before the first step."""
-        self._squared_starts = [_squared_norm(entry.memory) for entry in self._entries] if self._optimizers else []
+        self._squared_starts = [_squared_norm(entry.memory) for entry in self._entries] if self.optimizers else []
 
     def review(self, steps: int) -> None:
         """Looks for further copies after so many steps of an optimizer."""
@@ -67,7 +67,9 @@ class StateCopies:
             if kind in self._confirmed:
                 continue
             gap = self._gap(copies)
-            if kind[2] == "z" and _is_schedule_free(self._optimizers[kind[0]]):
+            # The iterate z of Defazio et al. (2024) strays far, so after a resume its values do not show what it is.
+            if kind[2] == "z" and (hasattr(self.optimizers[kind[0]], "eval")
+                                   or any(hasattr(each, "train_mode") for each in self.optimizers)):
                 self._confirmed.add(kind)
             elif gap.distance < gap.tolerance:
                 # After one step, a velocity differs from the weights by their start, which may be near zero.
@@ -75,17 +77,13 @@ class StateCopies:
                 (self._kinds if may_be_velocity else self._confirmed).add(kind)
             elif steps >= SETTLED_STEPS and gap.distance < RESEMBLANCE ** 2 * gap.deviation:
                 self._warn(f"'{kind[2] or kind[1]}' in the optimizer's state resembles the weights, but is too far "
-                           f"from them to be mixed as a copy. If {type(self._optimizers[kind[0]]).__name__} computes "
+                           f"from them to be mixed as a copy. If {type(self.optimizers[kind[0]]).__name__} computes "
                            "weights from it, the members' models drift apart: join with a new optimizer")
         self._kinds |= self._confirmed
 
-    def report_training_mode(self) -> None:
-        """Warns of an optimizer whose `eval` would make the members' equal weights differ again."""
-        for optimizer in filter(_is_schedule_free, self._optimizers):
-            if getattr(optimizer, "train_mode", optimizer.param_groups[0].get("train_mode", True)):
-                self._warn(f"{type(optimizer).__name__} is schedule-free: its eval() computes the model from a second "
-                           "sequence of weights in the optimizer's state, which finish() does not average. Call "
-                           "optimizer.eval() before finish(), or the members end with different and worse models")
+    def current(self) -> list[dict[int, Tensor]]:
+        """Returns each kind of copy, by the index of the parameter."""
+        return [copies for kind, copies in self._candidates().items() if kind in self._kinds]
 
     def _warn(self, text: str) -> None:
         if text not in self._warnings:
@@ -96,7 +94,7 @@ class StateCopies:
         """Looks the copies up again, because an optimizer may replace or drop its state at any step."""
         if not self._kinds and not self._vectors:
             return
-        kinds = [copies for kind, copies in self._candidates().items() if kind in self._kinds]
+        kinds = self.current()
         identities = [copy.data_ptr() for copies in kinds for copy in copies.values()]
         if identities == self._identities:
             return
@@ -129,7 +127,7 @@ class StateCopies:
         """Returns each tensor of a parameter's size once, by its kind and the parameter's index."""
         found: dict[Kind, dict[int, Tensor]] = defaultdict(dict)
         seen = set()
-        for number, optimizer in enumerate(self._optimizers):
+        for number, optimizer in enumerate(self.optimizers):
             for attribute, key, parameter, value in _values_by_parameter(optimizer):
                 index = self._indices.get(id(parameter))
                 if index is None or value is parameter or not _is_dense_float(value):
@@ -154,11 +152,6 @@ class StateCopies:
 
 def _squared_norm(tensor: Tensor) -> float:
     return float(tensor.detach().float().square().sum())
-
-
-def _is_schedule_free(optimizer: Any) -> bool:
-    """The iterate z of Defazio et al. (2024) strays far from the weights, so its values do not show what it is."""
-    return hasattr(optimizer, "eval") and any(key == "z" for _, key, _, _ in _values_by_parameter(optimizer))
 
 
 def _is_dense_float(value: Any) -> bool:

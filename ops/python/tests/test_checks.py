@@ -10,7 +10,7 @@ from torch import nn
 
 from starling import _shared_file as header
 from starling._exclusion import Exclusion
-from starling._torch_loaded import look_loaded
+from starling._torch_loaded import load_signs
 from starling._torch_sample import TorchSample
 from starling._torch_selection import Selection
 
@@ -301,7 +301,7 @@ def load_random(module):
 def test_a_load_is_told_from_an_initialization_also_if_it_is_partial_or_untracked(prepare, is_loaded):
     model = nn.Sequential(nn.Linear(4, 4), nn.LayerNorm(4), nn.Linear(4, 1, bias=False))
     prepare(model)
-    assert look_loaded(Selection(model, True, Exclusion(())).trained) == is_loaded
+    assert bool(load_signs(Selection(model, True, Exclusion(())).trained).tensors) == is_loaded
 
 
 def with_second_sequence(key, lag):
@@ -332,16 +332,10 @@ def test_loaded_state_that_resembles_the_weights_but_is_no_copy_is_named_once(fa
     assert warnings_in(caplog).count("'iterate' in the optimizer's state resembles the weights") == warnings
 
 
-@pytest.mark.parametrize("is_training", [True, False])
-def test_a_loaded_schedule_free_optimizer_is_mixed_and_must_finish_in_evaluation_mode(fake, caplog, is_training):
+def test_the_iterate_of_a_loaded_schedule_free_optimizer_receives_the_moves(fake):
     model, optimizer, sequence = with_second_sequence("z", 2)
-    optimizer.eval, before = lambda: optimizer.param_groups[0].update(train_mode=False), sequence().clone()
-    member, node = fake(model, optimizer)
+    optimizer.eval, before = lambda: None, sequence().clone()
+    _, node = fake(model, optimizer)
     node.add(0, np.ones(64))
     step(model, optimizer)
     assert torch.equal(sequence(), before + 1)
-    if not is_training:
-        optimizer.eval()
-    node.words[header.FINISHED], node.words[header.CONSENSUS_SIZE] = 1, 2
-    member.finish()
-    assert ("Call optimizer.eval() before finish()" in warnings_in(caplog)) == is_training

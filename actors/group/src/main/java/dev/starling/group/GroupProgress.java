@@ -92,13 +92,13 @@ final class GroupProgress {
     return isGathering ? offset.steps() : shared.getDouble(HeaderWord.PROGRESS) - mean;
   }
 
-  /** Leaves out peers of another checkpoint: one side is about to take the other's progress. */
+  /** Leaves out peers of another origin: one side is about to take the other's progress. */
   private long slotsOfThisModel(PeerTable peers, boolean areDiverged) {
+    Origin origin = Origin.of(shared);
     long slots = 0;
     for (long rest = peers.joined() & ~(1L << learner.id()); rest != 0; rest &= rest - 1) {
       MemberState state = peers.at(Long.numberOfTrailingZeros(rest)).state();
-      if (state.isDiverged() == areDiverged
-          && state.checkpointAge() == shared.get(HeaderWord.CHECKPOINT_AGE)) {
+      if (state.isDiverged() == areDiverged && state.origin().isLike(origin)) {
         slots |= Long.lowestOneBit(rest);
       }
     }

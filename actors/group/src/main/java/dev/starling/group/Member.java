@@ -148,7 +148,9 @@ public final class Member implements AutoCloseable {
   /** Counts slots and not members, so that the ranks are distinct when the trainers start. */
   private boolean mayStart() {
     int members = Long.bitCount(peers.joined() | 1L << learner.id());
-    return members >= settings.minMembers() || shared.get(HeaderWord.JOINED) != 0;
+    return shared.get(HeaderWord.JOINED) != 0
+        || (members >= settings.minMembers()
+            && peers.view().peers().stream().noneMatch(lifecycle::isSupersededBy));
   }
 
   /** Writes the learner's counts into the header; the host adds the bytes. */

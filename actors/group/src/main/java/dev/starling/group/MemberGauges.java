@@ -113,7 +113,7 @@ final class MemberGauges {
   private boolean holdsBack(Peer peer) {
     return peer.state().phase().isTraining()
         && !peer.isOverdue()
-        && peer.state().checkpointAge() == shared.get(HeaderWord.CHECKPOINT_AGE);
+        && peer.state().origin().isLike(Origin.of(shared));
   }
 
   private long added(LearnerCounter counter) {

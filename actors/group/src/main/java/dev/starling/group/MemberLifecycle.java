@@ -17,9 +17,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A member claims a slot that it sees vacant. If two claim the same, as when parts of a group
  * meet again, the junior moves. A new member copies the most advanced model, unless its own, from a
- * checkpoint, is more advanced; on a tie, the senior of those that start together keeps its own. A
- * member whose model has fallen behind by the {@link ModelPrecedence}, such as during an
- * evaluation, copies a model too, and so does one whose model has diverged. Used by one thread.
+ * checkpoint, is more advanced. On a tie, loaded weights win over fresh ones, and then the senior
+ * of those that start together keeps its own. A member whose model has fallen behind by the {@link
+ * ModelPrecedence}, such as during an evaluation, copies a model too, and so does one whose model
+ * has diverged. Used by one thread.
  */
 final class MemberLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(MemberLifecycle.class);
@@ -102,11 +103,11 @@ final class MemberLifecycle {
     }
   }
 
-  /** Takes the age that the trainer has declared. */
+  /** Takes the age and the origin that the trainer has declared. */
   private void resetAge() {
     long age = Math.max(0, shared.get(HeaderWord.RESUMED_AGE));
     shared.set(HeaderWord.INHERITED_AGE, age);
-    shared.set(HeaderWord.CHECKPOINT_AGE, age);
+    Origin.own(age, shared.get(HeaderWord.LOAD_SCORE), self.startedMs()).writeTo(shared);
   }
 
   MemberState state() {
@@ -119,7 +120,7 @@ final class MemberLifecycle {
         shared.isResting(),
         shared.stepsBefore(),
         progress.offset(),
-        shared.get(HeaderWord.CHECKPOINT_AGE),
+        Origin.of(shared),
         fetch.request(),
         consensus == null ? Mean.NONE : consensus.offered(),
         shared.get(HeaderWord.MEAN_TAKEN));
@@ -176,6 +177,9 @@ final class MemberLifecycle {
       fetch.cancel();
       claimSlot(view);
     }
+    if (shared.get(HeaderWord.JOINED) != 0) {
+      precedence.followLoad();
+    }
     if (hasFoundTrainedGroup(view) && phase == Phase.TRAINING) {
       beginJoining(nowNs);
     }
@@ -193,6 +197,7 @@ final class MemberLifecycle {
         !health.isDiverged()
             && mayExchange(view)
             && !precedence.isSuperseded(view)
+            && !precedence.isUnheard(view)
             && !learner.mirror().isHoldingWeights();
   }
 
@@ -274,6 +279,7 @@ final class MemberLifecycle {
   }
 
   private void chooseModel(GroupView view, long nowNs) {
+    precedence.overrideFreshModels(view);
     List<Peer> candidates = precedence.predecessors(view);
     if (candidates.isEmpty()) {
       beginUnlessEnding(view);
@@ -307,7 +313,7 @@ final class MemberLifecycle {
     for (Peer peer : view.peers()) {
       if (peer.heartbeat().modelAge() <= shared.modelAge()) {
         seenUntrained.add(peer.id());
-      } else if (DonorChoice.isDonor(peer)) {
+      } else if (DonorChoice.isDonor(peer) && !Origin.of(shared).overrides(peer.state().origin())) {
         hasFound |=
             !seenUntrained.contains(peer.id()) || peer.state().stepsBefore() > shared.stepsBefore();
       }
@@ -358,7 +364,15 @@ final class MemberLifecycle {
       precedence.onReplaced(donor, view);
       health.onCopied();
     } else if (status == ModelFetch.Status.APPLIED) {
-      if (precedence.isOfOtherCheckpoint(donor)) {
+      if (donor.state().origin().overrides(Origin.of(shared))) {
+        LOG.info(
+            "Member {} of group {} has replaced its model, which {} steps had trained, with the"
+                + " loaded weights of member {}",
+            self.address(),
+            self.group(),
+            shared.modelAge(),
+            donor.identity().address());
+      } else if (precedence.isOfOtherOrigin(donor)) {
         LOG.warn(
             "Member {} of group {} has replaced its model, which {} steps had trained, with the"
                 + " more advanced model of member {} ({} steps)",

@@ -8,7 +8,6 @@ package dev.starling.group;
  * @param isExchanging whether the member answers requests for an exchange
  * @param isResting whether the member has made no step since its last consensus
  * @param stepsBefore the members' mean step count when the member joined
- * @param checkpointAge the age of the checkpoint from which the model descends; 0 for none
  * @param mean the consensus that this member holds, and offers to the others
  * @param meanTaken the id of the last consensus that this member has taken
  */
@@ -21,7 +20,7 @@ public record MemberState(
     boolean isResting,
     long stepsBefore,
     ProgressOffset progressOffset,
-    long checkpointAge,
+    Origin origin,
     ModelRequest request,
     Mean mean,
     long meanTaken) {}

@@ -58,7 +58,7 @@ final class ModelAge {
     if (learner.stepsOf(slot) < Math.max(1, heartbeat.steps())) {
       return false;
     }
-    if (heartbeat.state().checkpointAge() == shared.get(HeaderWord.CHECKPOINT_AGE)) {
+    if (heartbeat.state().origin().isLike(Origin.of(shared))) {
       shared.add(HeaderWord.INHERITED_AGE, Math.max(0, heartbeat.modelAge() - shared.modelAge()));
     }
     return true;

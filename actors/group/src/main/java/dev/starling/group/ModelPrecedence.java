@@ -12,8 +12,11 @@ import org.agrona.collections.LongHashSet;
  *
  * <p>A difference in {@link ModelAge} alone is no reason: on a slow link, members that exchange all
  * the time differ by many steps. The age decides only between models that have not been kept close:
- * those that descend from different checkpoints, those of members that meet for the first time, and
- * that of a member which {@link PeerSpeeds} has found absent. Used by one thread.
+ * those of different {@link Origin}s, those of members that meet for the first time, and that of a
+ * member which {@link PeerSpeeds} has found absent.
+ *
+ * <p>Loaded weights without a checkpoint have the age 0. They win over fresh ones of that age, but
+ * not over a trained model, because a restarted member loads its weights again. Used by one thread.
  */
 final class ModelPrecedence {
   private final MemberIdentity self;
@@ -35,9 +38,61 @@ final class ModelPrecedence {
     this.speeds = speeds;
   }
 
+  /**
+   * Lets a new member's loaded weights override the models that it outscores, if these are still
+   * untrained or began while the trainer was loading. Their members may step before they hear of
+   * this one, so a comparison of ages would not last.
+   */
+  void overrideFreshModels(GroupView view) {
+    for (Peer peer : view.peers()) {
+      Origin own = Origin.of(shared);
+      Origin other = peer.state().origin();
+      if (own.outscores(other) && (isUntrained(other, view) || beganWhileLoading(other))) {
+        own.overriding(other).writeTo(shared);
+      }
+    }
+  }
+
+  /**
+   * Lets weights that the trainer has loaded between the join and its first step override the model
+   * with which it began, unless that was trained already.
+   */
+  void followLoad() {
+    long score = shared.get(HeaderWord.LOAD_SCORE);
+    if (shared.modelAge() == 0 && score > shared.get(HeaderWord.ORIGIN_SCORE)) {
+      Origin.own(0, score, self.startedMs()).overriding(Origin.of(shared)).writeTo(shared);
+      progress.continueFrom((double) shared.stepsBefore());
+    }
+  }
+
+  /** Whether a peer has yet to hear that it must copy this model, and would still mix with it. */
+  boolean isUnheard(GroupView view) {
+    Origin own = Origin.of(shared);
+    return view.peers().stream()
+        .anyMatch(peer -> own.overrides(peer.state().origin()) && peer.isExchanging());
+  }
+
+  /** An idle member has an untrained model even while the others of its origin train. */
+  private static boolean isUntrained(Origin origin, GroupView view) {
+    return view.peers().stream()
+        .noneMatch(peer -> ageOf(peer) > 0 && peer.state().origin().equals(origin));
+  }
+
+  private boolean beganWhileLoading(Origin origin) {
+    long loadingSinceMs = shared.get(HeaderWord.LOADING_SINCE_MS);
+    return loadingSinceMs != 0 && loadingSinceMs <= origin.startedMs();
+  }
+
   /** Returns the peers whose models a new member must take rather than keep its own. */
   List<Peer> predecessors(GroupView view) {
-    return view.peers().stream().filter(this::precedes).toList();
+    return withoutOverridden(view.peers().stream().filter(this::precedes).toList());
+  }
+
+  private static List<Peer> withoutOverridden(List<Peer> peers) {
+    List<Origin> origins = peers.stream().map(peer -> peer.state().origin()).toList();
+    return peers.stream()
+        .filter(peer -> origins.stream().noneMatch(each -> each.overrides(peer.state().origin())))
+        .toList();
   }
 
   private boolean precedes(Peer peer) {
@@ -48,7 +103,7 @@ final class ModelPrecedence {
 
   /** Returns the peers whose models a member that catches up may copy. */
   List<Peer> ahead(GroupView view) {
-    return view.peers().stream().filter(this::isAhead).toList();
+    return withoutOverridden(view.peers().stream().filter(this::isAhead).toList());
   }
 
   /**
@@ -56,7 +111,7 @@ final class ModelPrecedence {
    * that is still joining counts, because its first request may overtake its next heartbeat.
    */
   boolean supersedes(Peer peer) {
-    return isAhead(peer) && (isOfOtherCheckpoint(peer) || !met.contains(peer.id()));
+    return isAhead(peer) && (isOfOtherOrigin(peer) || !met.contains(peer.id()));
   }
 
   /** Whether any peer {@link #supersedes} this member; the others count as met from now on. */
@@ -105,26 +160,28 @@ final class ModelPrecedence {
    * @param isNew whether this member has no progress in the group yet
    */
   void onCopied(Peer donor, GroupView view, boolean isNew) {
-    long checkpointAge = donor.state().checkpointAge();
+    Origin origin = donor.state().origin();
     if (shared.getDouble(HeaderWord.RECENT_CHANGE) == 0) {
       // Each copy restarts the first window of the jump detector, which is blind until it ends.
       shared.setDouble(HeaderWord.RECENT_CHANGE, donor.heartbeat().trainer().recentChange());
     }
-    if (isNew || isOfOtherCheckpoint(donor)) {
+    if (isNew || isOfOtherOrigin(donor)) {
       double mean = trainersOf(donor, view).mapToLong(Peer::progress).average().orElseThrow();
       long steps = shared.get(HeaderWord.STEPS);
       shared.set(HeaderWord.STEPS_BEFORE, Math.max(0, Math.round(mean) - steps));
       takeProgress(donor, view);
       shared.setDouble(HeaderWord.RECENT_CHANGE, donor.heartbeat().trainer().recentChange());
     }
-    shared.add(HeaderWord.INHERITED_AGE, Math.max(0, leadOf(donor)));
-    shared.set(HeaderWord.CHECKPOINT_AGE, checkpointAge);
+    if (ageLeadOf(donor) > 0 || origin.overrides(Origin.of(shared))) {
+      shared.add(HeaderWord.INHERITED_AGE, ageLeadOf(donor));
+    }
+    origin.writeTo(shared);
   }
 
   /** Takes the age and the progress of the model that has replaced a diverged one. */
   void onReplaced(Peer donor, GroupView view) {
     onCopied(donor, view, false);
-    shared.add(HeaderWord.INHERITED_AGE, leadOf(donor));
+    shared.add(HeaderWord.INHERITED_AGE, ageLeadOf(donor));
     takeProgress(donor, view);
   }
 
@@ -136,18 +193,18 @@ final class ModelPrecedence {
             .orElseThrow());
   }
 
-  /** Returns the healthy members of the donor's checkpoint, or the donor if all have gone. */
+  /** Returns the healthy members of the donor's origin, or the donor if all have gone. */
   private static Stream<Peer> trainersOf(Peer donor, GroupView view) {
     List<Peer> trainers =
         view.members().stream()
-            .filter(peer -> peer.state().checkpointAge() == donor.state().checkpointAge())
+            .filter(peer -> peer.state().origin().isLike(donor.state().origin()))
             .filter(peer -> !peer.state().isDiverged())
             .toList();
     return trainers.isEmpty() ? Stream.of(donor) : trainers.stream();
   }
 
-  boolean isOfOtherCheckpoint(Peer peer) {
-    return peer.state().checkpointAge() != shared.get(HeaderWord.CHECKPOINT_AGE);
+  boolean isOfOtherOrigin(Peer peer) {
+    return !peer.state().origin().isLike(Origin.of(shared));
   }
 
   private boolean isAhead(Peer peer) {
@@ -155,10 +212,21 @@ final class ModelPrecedence {
   }
 
   private long leadAllowed(Peer peer) {
-    return isOfOtherCheckpoint(peer) ? 0 : PeerSpeeds.MAX_MISSED_STEPS;
+    return isOfOtherOrigin(peer) ? 0 : PeerSpeeds.MAX_MISSED_STEPS;
   }
 
+  /** Returns the peer's lead in steps, or ±1 where the origins decide. */
   private long leadOf(Peer peer) {
+    Origin own = Origin.of(shared);
+    Origin other = peer.state().origin();
+    long steps = ageLeadOf(peer);
+    if (other.overrides(own) || (steps == 0 && other.outscores(own))) {
+      return 1;
+    }
+    return own.overrides(other) || (steps == 0 && own.outscores(other)) ? -1 : steps;
+  }
+
+  private long ageLeadOf(Peer peer) {
     return ageOf(peer) - shared.modelAge();
   }
 

@@ -43,15 +43,15 @@
  *
  * <ul>
  *   <li>The member is new.
- *   <li>Its model descends from another checkpoint.
+ *   <li>Its model has another Origin, such as another checkpoint.
  *   <li>Its model is more than 32 steps behind, at a first meeting or after an absence such as a
  *       long evaluation.
  * </ul>
  *
- * <p>If members start together with equal ages, the first member's model is taken. A member that
- * copies a model keeps its optimizer state. A new member counts its steps from the group's
- * progress. If the network was split and both parts of the group have trained meanwhile, their
- * models are averaged.
+ * <p>If members start together with equal ages, loaded weights are taken before fresh ones, and
+ * otherwise the first member's. A member that copies a model keeps its optimizer state. A new
+ * member counts its steps from the group's progress. If the network was split and both parts of the
+ * group have trained meanwhile, their models are averaged.
  *
  * <h2>Final consensus</h2>
  *

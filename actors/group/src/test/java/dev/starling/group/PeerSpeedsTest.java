@@ -99,7 +99,7 @@ class PeerSpeedsTest {
             false,
             0,
             ProgressOffset.NONE,
-            0,
+            Origin.own(0, 0, 0),
             ModelRequest.NONE,
             Mean.NONE,
             0);

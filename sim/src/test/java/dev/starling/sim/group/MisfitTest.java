@@ -8,6 +8,7 @@ import dev.starling.group.MemberIdentity;
 import dev.starling.group.MemberReport;
 import dev.starling.group.MemberState;
 import dev.starling.group.ModelRequest;
+import dev.starling.group.Origin;
 import dev.starling.group.Peer;
 import dev.starling.group.Phase;
 import dev.starling.group.ProgressOffset;
@@ -66,7 +67,7 @@ class MisfitTest {
             false,
             0,
             ProgressOffset.NONE,
-            0,
+            Origin.own(0, 0, 0),
             ModelRequest.NONE,
             Mean.NONE,
             0);

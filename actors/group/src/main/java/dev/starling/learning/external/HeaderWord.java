@@ -112,7 +112,25 @@ public enum HeaderWord {
   /** The recent change per step that the {@link JumpDetector} expects, a float64; 0 if unknown. */
   RECENT_CHANGE(54),
   /** One more than {@link #STEPS} at the last consensus; 0 before the first. */
-  RESTING_UNTIL(55);
+  RESTING_UNTIL(55),
+
+  /**
+   * Trainer: the evidence that its weights were loaded; set before it is loaded, and raised by a
+   * load before the first step. Only the order of the members' scores counts.
+   */
+  LOAD_SCORE(56),
+  /**
+   * Trainer: the epoch time since which it has been loading the weights with which its job is to
+   * begin, or 0; set before it is loaded.
+   */
+  LOADING_SINCE_MS(57),
+
+  /** The {@link #LOAD_SCORE} of the member from whose start θ descends. */
+  ORIGIN_SCORE(58),
+  /** The {@link #STARTED_MS} of the member from whose start θ descends. */
+  ORIGIN_STARTED_MS(59),
+  /** θ replaces models of a lower {@link #ORIGIN_SCORE} whose origin is of this time or later. */
+  OVERRIDES_FROM_MS(60);
 
   private final int index;
 

@@ -48,7 +48,8 @@
  * <ul>
  *   <li>0, 1, {@code MAGIC}, {@code LAYOUT} (written by the node): the bytes {@code STRGRP}, 0 and
  *       the version; the hash of the layout
- *   <li>2 to 7, 43, 44, 53 to 55 (written by the node): the state that a restarted node needs
+ *   <li>2 to 7, 43, 44, 53 to 55, 58 to 60 (written by the node): the state that a restarted node
+ *       needs
  *   <li>8, {@code LOADED} (written by the client): 1 once the client serves the queues
  *   <li>9, {@code STEPS} (written by the client): incremented after each optimizer step, before the
  *       outbox is served
@@ -102,6 +103,13 @@
  *       gradient at hand and the optimizer's moments.
  *   <li>52, {@code TWINS} (written by the node): the number of peers with the same {@code
  *       FINGERPRINT}
+ *   <li>56, {@code LOAD_SCORE} (written by the client): set before {@code LOADED}: the evidence
+ *       that the weights were loaded, 0 or more. Among untrained models, the highest score wins. A
+ *       client that loads weights before its first step raises the score, and waits for two
+ *       heartbeats.
+ *   <li>57, {@code LOADING_SINCE_MS} (written by the client): set before {@code LOADED}: an epoch
+ *       time, or 0. The client's weights also replace trained models of a lower score that began
+ *       after this time.
  *   <li>64 to 127 (written by the client): 32 rows of a metric's key, which is not 0, and its value
  *       (float64). Rows are filled in order, the value first.
  *   <li>128 to 223 (written by the node): 32 rows of a key, the mean of the peers' values
