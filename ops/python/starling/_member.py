@@ -485,9 +485,8 @@ class Member:
             self._observer.before_step(optimizer)
         self._follow_group()
         self._queues.begin_step(optimizer)
-        if not self._steps and self._queues.has_new_load() and self._words[header.LOAD_SCORE] != LATE_LOAD_SCORE:
-            self._words[header.LOAD_SCORE] = LATE_LOAD_SCORE
-            self._await_heartbeats()
+        if not self._steps:
+            self._announce_load()
         mixed = time.perf_counter()
         self._hook_seconds += mixed - start
         if self._must_wait() or self._header.unordered[header.RESETS] != self._resets.count or self._resets.behind:
@@ -496,6 +495,12 @@ class Member:
                 self._serve(optimizer)
             self._wait_seconds += time.perf_counter() - mixed
             self._recover_from_reset(optimizer)
+
+    def _announce_load(self) -> None:
+        """Offers the group the weights that were loaded after `join`. The node must see them before the first step."""
+        if self._queues and self._queues.has_new_load() and self._words[header.LOAD_SCORE] != LATE_LOAD_SCORE:
+            self._words[header.LOAD_SCORE] = LATE_LOAD_SCORE
+            self._await_heartbeats()
 
     def _follow_group(self) -> None:
         if self._has_outer_gain and self._queues:

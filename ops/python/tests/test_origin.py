@@ -95,6 +95,7 @@ def test_real_members_take_the_weights_that_the_last_has_loaded_and_then_those_l
                              min_members=index + 1, **group)
 
     with join(0) as fresh, join(1) as loader:
+        until(lambda: fresh.size == 2)
         with ThreadPoolExecutor(2) as pool:
             assert list(pool.map(lambda member: member.finish(TIMEOUT_SECONDS), (fresh, loader))) == [2, 2]
         assert differing(models[0], expected) == differing(models[1], expected) == set()
