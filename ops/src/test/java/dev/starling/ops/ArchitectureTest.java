@@ -110,7 +110,9 @@ class ArchitectureTest {
           .should()
           .accessField(Keys.class, "READING")
           .orShould()
-          .accessField(Keys.class, "SPLIT_BINS");
+          .accessField(Keys.class, "SPLIT_BINS")
+          .orShould()
+          .accessField(Keys.class, "EXTEND_KNOTS");
 
   /**
    * TableKeys passes on the version that the migration has set. The others follow a stored schema,

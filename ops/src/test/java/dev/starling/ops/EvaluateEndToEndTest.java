@@ -186,7 +186,7 @@ class EvaluateEndToEndTest {
   @Test
   void shouldReadAnotherFileByTheReadingVersionOfTheRun() throws IOException {
     Path stored = simulated("stored", plants, "--model", "softmax").resolve("config.conf");
-    Files.writeString(stored, Files.readString(stored).replace("reading = 8", "reading = 2"));
+    Files.writeString(stored, Files.readString(stored).replace("reading = 9", "reading = 2"));
     Path old = simulated("reading-2", plants, "--config", stored.toString());
     Path copy = Files.copy(plants, folder.resolve("copy.csv"));
     String[] arguments = {"evaluate", old.toString(), "--part", "test", "--format", "json"};

@@ -56,9 +56,13 @@ class TabularEndToEndTest {
   }
 
   @Test
-  void shouldKeepItsEmbeddingsWhenContinuedOnOtherRows() throws IOException {
+  void shouldKeepItsSchemaAndKnotsWhenContinuedOnOtherRows() throws IOException {
     succeeded(run("simulate", "later.csv", "second", "--from", path("first"), "--updates", "2"));
-    assertThat(withoutProfile("second")).isEqualTo(withoutProfile("first"));
+    assertThat(withoutProfile("second").get("features"))
+        .isNotEmpty()
+        .isEqualTo(withoutProfile("first").get("features"));
+    assertThat(withoutProfile("second").findValue("knots"))
+        .containsAll(withoutProfile("first").findValue("knots"));
     assertThat(evaluated("second").get("accuracy").asDouble()).isGreaterThan(0.98);
   }
 
@@ -67,6 +71,43 @@ class TabularEndToEndTest {
     JsonNode model = new ObjectMapper().readTree(folder.resolve(run + "/model.json").toFile());
     model.findParents("profile").forEach(parent -> ((ObjectNode) parent).remove("profile"));
     return model;
+  }
+
+  @Test
+  void shouldLearnNumbersBeyondTheRangeOfItsStartModel() throws IOException {
+    writeLine("near.csv", 0, 100);
+    writeLine("far.csv", -200, 400);
+    succeeded(run("simulate", "near.csv", "near", "--model", "tabular:16", "--updates", "100"));
+
+    succeeded(run("simulate", "far.csv", "far", "--from", path("near"), "--updates", "300"));
+
+    assertThat(evaluated("far").get("r2").asDouble()).isGreaterThan(0.99);
+  }
+
+  @Test
+  void shouldContinueOnAShardedTable() throws IOException {
+    succeeded(
+        run(
+            "train",
+            "later.csv",
+            "shards",
+            "--from",
+            path("first"),
+            "--updates",
+            "2",
+            "--set",
+            "data.sharded=on"));
+    assertThat(evaluated("shards").get("accuracy").asDouble()).isGreaterThan(0.98);
+  }
+
+  private static void writeLine(String name, double from, double to) throws IOException {
+    RandomStream random = RandomStream.named(1, name, 0);
+    StringBuilder text = new StringBuilder("x,y\n");
+    for (int row = 0; row < 2000; row++) {
+      double x = from + (to - from) * random.nextDouble();
+      text.append(x + "," + (3 * x + random.nextGaussian()) + "\n");
+    }
+    Files.writeString(folder.resolve(name), text);
   }
 
   @Test

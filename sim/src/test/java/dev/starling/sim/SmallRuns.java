@@ -60,6 +60,7 @@ final class SmallRuns {
                 DataPlan.NONE,
                 List.of(),
                 "",
+                true,
                 true))
         .model(model)
         .topology("complete")

@@ -133,6 +133,7 @@ class StagedRunTest {
                 DataPlan.NONE,
                 List.of(),
                 "",
+                true,
                 true),
             "mlp:24,24,24",
             "complete",

@@ -1,11 +1,14 @@
 package dev.starling.data;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The client, such as a hospital or a user, that each training and test sample comes from. Only
@@ -15,6 +18,10 @@ public final class Clients {
 
   /** The value for data whose samples have no clients. */
   public static final Clients NONE = new Clients(List.of(), List.of(), List.of());
+
+  private static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
+  private static final Pattern NUMBER =
+      Pattern.compile("%1$s|%2$s=%1$s(/%2$s=%1$s)*".formatted("-?\\d+(\\.\\d+)?", "[^=/]+"));
 
   private final List<String> names;
   private final int[][] trainRows;
@@ -27,19 +34,35 @@ public final class Clients {
   }
 
   /**
-   * Returns the clients in alphabetical order, or in numerical order if all names are integers.
+   * Returns the clients {@link #inOrder}.
    *
    * @param ofTrain the client of each training sample
    * @param ofTest the client of each test sample; empty if unknown
+   * @param knowsAllNumbers false for a stored run, in which only integers count as numbers
    */
-  public static Clients of(List<String> ofTrain, List<String> ofTest) {
-    List<String> distinct = ofTrain.stream().distinct().sorted().toList();
-    boolean areIntegers = distinct.stream().allMatch(name -> name.matches("-?\\d{1,18}"));
-    List<String> names =
-        areIntegers
-            ? distinct.stream().sorted(Comparator.comparingLong(Long::parseLong)).toList()
-            : distinct;
-    return new Clients(names, ofTrain, ofTest);
+  public static Clients of(List<String> ofTrain, List<String> ofTest, boolean knowsAllNumbers) {
+    return new Clients(inOrder(ofTrain, knowsAllNumbers ? NUMBER : INTEGER), ofTrain, ofTest);
+  }
+
+  /**
+   * Returns the distinct names in numerical order if all are numbers, and otherwise in alphabetical
+   * order. A number may have a fraction, or be the value of a folder such as {@code client=7}.
+   */
+  public static List<String> inOrder(Collection<String> names) {
+    return inOrder(names, NUMBER);
+  }
+
+  private static List<String> inOrder(Collection<String> names, Pattern number) {
+    List<String> distinct = names.stream().distinct().sorted().toList();
+    return distinct.stream().allMatch(number.asMatchPredicate())
+        ? distinct.stream().sorted(Comparator.comparing(Clients::numbers, Arrays::compare)).toList()
+        : distinct;
+  }
+
+  private static BigDecimal[] numbers(String name) {
+    return Arrays.stream(name.split("/"))
+        .map(level -> new BigDecimal(level.substring(level.indexOf('=') + 1)))
+        .toArray(BigDecimal[]::new);
   }
 
   private static int[][] rowsByClient(List<String> names, List<String> ofRows) {

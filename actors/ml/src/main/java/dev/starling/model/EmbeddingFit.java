@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * share the vector of the unknown category.
  */
 public final class EmbeddingFit {
-  private static final int MAX_BINS = 512;
+  static final int MAX_BINS = 512;
   private static final int ROWS_PER_BIN = 32;
   private static final int MAX_CATEGORICAL_WIDTH = 8;
 

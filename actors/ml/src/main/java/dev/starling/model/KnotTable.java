@@ -88,6 +88,23 @@ final class KnotTable {
     }
   }
 
+  /**
+   * Returns parameters whose vectors at the knots are those of a table, up to one common shift. The
+   * vector of a missing value is the table's.
+   *
+   * @param table entries × width
+   * @param slopes begins with the p₀ of the result
+   */
+  float[] toParameters(float[] table, float[] slopes) {
+    float[] parameters = table.clone();
+    System.arraycopy(slopes, 0, parameters, 0, width);
+    for (int at = width; at < linear.length * width; at++) {
+      double ofSlope = ((double) linear[at / width] - linear[at / width - 1]) * slopes[at % width];
+      parameters[at] = (float) (((double) table[at] - table[at - width] - ofSlope) / scale);
+    }
+    return parameters;
+  }
+
   /** Replaces the gradient of the table by the gradient of the parameters. */
   void toParameterGradient(float[] values) {
     float ofSlope0 = 0;

@@ -1,6 +1,8 @@
 package dev.starling.saved;
 
 import dev.starling.data.DataException;
+import dev.starling.model.ColumnEmbedding;
+import dev.starling.model.KnotExtension;
 import dev.starling.model.Model;
 import dev.starling.model.Models;
 import dev.starling.python.PythonCode;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -94,6 +97,24 @@ public record SavedModel(Path file, ModelDescription description, float[] theta)
     String name = description.model();
     String options = name.contains("?") ? name.substring(name.lastIndexOf('?')) : "";
     return name.split(":", 2)[0] + ":" + holding.toAbsolutePath() + options;
+  }
+
+  /**
+   * Returns a model with more knots and the same function.
+   *
+   * @param extended this model's embeddings, or a {@link KnotExtension} of them
+   */
+  public SavedModel withKnots(List<ColumnEmbedding> extended) {
+    if (extended.isEmpty()) {
+      return this;
+    }
+    return new SavedModel(
+        file,
+        ModelDescription.of(
+                description.starling(), description.model(), description.data(), extended)
+            .withProfile(description.profile()),
+        KnotExtension.transfer(
+            theta, description.embeddings(), description.layers().getFirst(), extended));
   }
 
   /**

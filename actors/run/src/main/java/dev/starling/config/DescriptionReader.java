@@ -164,7 +164,8 @@ final class DescriptionReader {
         DataPlan.NONE,
         settings.unlessAuto(Keys.DATA_SEED).stream().toList(),
         "",
-        settings.get(Keys.SPLIT_BINS));
+        settings.get(Keys.SPLIT_BINS),
+        settings.get(Keys.EXTEND_KNOTS));
   }
 
   private RunDescription.Limits limits() {

@@ -1,5 +1,6 @@
 package dev.starling.config;
 
+import com.typesafe.config.Config;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.keys.Keys;
 import dev.starling.stored.RunMigration;
@@ -26,10 +27,15 @@ public final class ExperimentConfig {
       List<String> skewed = Stream.concat(all.stream(), Stream.of("data.split=sorted")).toList();
       all.add(AlgorithmKeys.NAME + "=" + resolverOf(skewed).get(Keys.ALGORITHM));
     }
-    return RunConfig.load(Optional.empty(), all);
+    return RunConfig.ofNewRun(layersOf(all));
   }
 
   private static Resolver resolverOf(List<String> overrides) {
-    return new Resolver(SettingLayers.read(Optional.empty(), overrides), Optional.empty());
+    return new Resolver(layersOf(overrides), Optional.empty());
+  }
+
+  /** Lets a run ignore its gossip rate, since only the sweep shows whether other arms use it. */
+  private static List<Config> layersOf(List<String> overrides) {
+    return new StatedRate(SettingLayers.read(Optional.empty(), overrides), false).layers();
   }
 }

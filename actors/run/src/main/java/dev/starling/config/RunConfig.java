@@ -14,6 +14,7 @@ import dev.starling.python.PythonCode;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.ModelFinder;
+import dev.starling.stored.RunMigration;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,6 +84,12 @@ public final class RunConfig {
       SettingLayers.requireTrust(file.get(), layers);
       SettingLayers.requireTrust(file.get(), layers, Keys.SOURCE.name(), "dataset:");
     }
+    StatedRate rate = new StatedRate(layers, file.filter(RunMigration::isConfigOfRun).isPresent());
+    rate.requireNoContradiction();
+    return ofNewRun(rate.layers());
+  }
+
+  static RunConfig ofNewRun(List<Config> layers) {
     RunConfig config = of(layers, Optional.empty());
     if (SourceSpec.parse(config.text(Keys.SOURCE.name())).has(ReadingVersion.OPTION)) {
       throw config.settings.refused(

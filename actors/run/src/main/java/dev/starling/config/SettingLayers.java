@@ -139,7 +139,8 @@ final class SettingLayers {
       return withoutStoredKeys(config);
     }
     return RunMigration.isConfigOfRun(file)
-        ? RunMigration.ofRun(resolved(config))
+        // The file starts a new run, which has no checkpoints that could lack knots.
+        ? RunMigration.ofRun(resolved(config)).withoutPath(Keys.EXTEND_KNOTS.name())
         : RunMigration.ofCompleteFile(config);
   }
 

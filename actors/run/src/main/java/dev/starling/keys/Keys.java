@@ -294,6 +294,13 @@ public final class Keys {
               "False only for a run of an earlier release, whose checkpoints lack them.")
           .storedOnly();
 
+  public static final Key<Boolean> EXTEND_KNOTS =
+      flag("data.extend-knots", true)
+          .help(
+              "Whether a stored run of tabular has added knots to the model of run.from.",
+              "False only for a run of an earlier release, whose checkpoints lack them.")
+          .storedOnly();
+
   public static final Key<Long> DATA_SEED =
       longInteger("data.seed", "auto", UNBOUNDED)
           .help(
@@ -596,8 +603,8 @@ public final class Keys {
       number("gossip.rate", "0", "[0, inf)")
           .help(
               "Pushes per second of a learner, instead of a staleness target; 0 for no gossip. May be a formula in the number of learners, such as '5 * ln n' or 'H(n-1)'.",
-              "Applies to every gossip.capacity but law; the option --gossip-rate also"
-                  + " selects fixed. Too low a rate (λ) leaves models stale; too high a rate"
+              "Stating it selects gossip.capacity = fixed, unless another policy is stated. Beside law or a"
+                  + " staleness target, it is refused. Too low a rate (λ) leaves models stale; too high a rate"
                   + " saturates the links.");
 
   public static final Key<Double> STALENESS_TARGET =

@@ -9,6 +9,7 @@ import dev.starling.data.table.encoding.FrequentCategories;
 import dev.starling.data.table.format.TableOptions;
 import dev.starling.model.ColumnEmbedding;
 import dev.starling.model.EmbeddingFit;
+import dev.starling.model.KnotExtension;
 import dev.starling.model.ModelTraits;
 import dev.starling.run.local.OwnSummary;
 import dev.starling.run.shard.TablePlan;
@@ -32,9 +33,9 @@ import java.util.function.Supplier;
 
 /**
  * The submitter's survey of the tables that stay on their nodes, before a run starts. A new model
- * with embeddings gets the categories and the knots of all nodes' rows. Any other model keeps its
- * schema, and the survey names the columns in which a node has other categories. Used by one
- * thread.
+ * with embeddings gets the categories and the knots of all nodes' rows, and a continued one the
+ * knots that it lacks. Any other model keeps its schema, and the survey names the columns in which
+ * a node has other categories. Used by one thread.
  */
 public final class LocalSurvey {
   private final RunAssembly heldOut;
@@ -55,7 +56,7 @@ public final class LocalSurvey {
   public static boolean plans(RunDescription run) {
     return run.data().placement().isLocal()
         && ModelTraits.of(run.model()).embedsColumns()
-        && run.from().isEmpty();
+        && (run.from().isEmpty() || run.data().extendsKnots());
   }
 
   /**
@@ -80,12 +81,15 @@ public final class LocalSurvey {
   private RunAssembly survey() {
     DataSchema schema = heldOut.data().schema();
     List<String> notes = new ArrayList<>(heldOut.data().notes());
-    if (plans(run) && !run.data().source().has("schema")) {
+    if (plans(run) && run.from().isEmpty() && !run.data().source().has("schema")) {
       schema = withCategoriesOfNodes(withoutConstantScales(schema), notes);
     } else {
       warnOfUnknownCategories(schema);
     }
-    RunAssembly surveyed = plans(run) ? heldOut.withPlan(plan(schema, notes)) : heldOut;
+    RunAssembly surveyed =
+        plans(run)
+            ? heldOut.withPlan(plan(schema, notes).withSplit(run.data().dataPlan().split()))
+            : heldOut;
     for (String node : silentNodes) {
       warnings.accept(
           "node %s did not summarize its data, so %s; see the node's log"
@@ -141,9 +145,16 @@ public final class LocalSurvey {
     return ask(OwnSummary.HISTOGRAMS, schema).values().stream()
         .map(OwnSummary::readHistograms)
         .reduce(TableHistograms::plus)
-        .map(merged -> sendable(schema, EmbeddingFit.of(alreadyScaled, merged), notes))
+        .map(merged ->
+            sendable(schema, withStartModel(EmbeddingFit.of(alreadyScaled, merged)), notes))
         // Nodes that cannot read their data refuse the run, and then give the reason.
         .orElseGet(() -> sendable(heldOut.data().schema(), heldOut.embeddings(), notes));
+  }
+
+  private List<ColumnEmbedding> withStartModel(List<ColumnEmbedding> fitted) {
+    return StartingModel.of(run, NodeData.NONE)
+        .map(saved -> KnotExtension.extend(saved.description().embeddings(), fitted))
+        .orElse(fitted);
   }
 
   private static DataPlan sendable(

@@ -19,6 +19,7 @@ import dev.starling.data.source.OwnData;
 import dev.starling.data.source.ShardedTable;
 import dev.starling.model.ColumnEmbedding;
 import dev.starling.model.EmbeddingFit;
+import dev.starling.model.KnotExtension;
 import dev.starling.model.ModelTraits;
 import dev.starling.model.Models;
 import dev.starling.run.shard.LearnerRows;
@@ -56,8 +57,8 @@ record NodeShare(
   }
 
   /**
-   * Returns a copy with the embeddings of the starting model or of the run's plan, or else with
-   * ones fitted on these data.
+   * Returns a copy with the embeddings of the run's plan, or else with ones fitted on these data. A
+   * starting model keeps its own, and gains the knots that it lacks.
    */
   NodeShare withEmbeddings(RunDescription run, Optional<SavedModel> from) {
     if (!ModelTraits.of(run.model()).embedsColumns()) {
@@ -69,8 +70,22 @@ record NodeShare(
         meanSamples,
         plan,
         shards,
-        from.map(model -> model.description().embeddings())
-            .orElseGet(() -> RunInput.MODEL.open(run, () -> fitEmbeddings(run))));
+        RunInput.MODEL.open(run, () -> embeddingsOf(run, from)));
+  }
+
+  private List<ColumnEmbedding> embeddingsOf(RunDescription run, Optional<SavedModel> from) {
+    if (run.data().dataPlan().columns().isPresent()) {
+      return run.data().dataPlan().embeddings();
+    }
+    if (from.isEmpty()) {
+      return fitEmbeddings(run);
+    }
+    List<ColumnEmbedding> saved = from.get().description().embeddings();
+    // Of a sharded table, a sample gives the knots, and the saved model has the categories.
+    DataSet rows = run.data().placement().isLocal() ? data.validation() : data.train();
+    return run.data().extendsKnots()
+        ? KnotExtension.extend(saved, EmbeddingFit.of(data.schema(), rows, true))
+        : saved;
   }
 
   NodeShare withNotes(List<String> notes) {
@@ -89,9 +104,6 @@ record NodeShare(
   }
 
   private List<ColumnEmbedding> fitEmbeddings(RunDescription run) {
-    if (run.data().dataPlan().columns().isPresent()) {
-      return run.data().dataPlan().embeddings();
-    }
     if (run.data().placement().isLocal()) {
       // Without a survey, the held-out rows are the only ones that all nodes share.
       return EmbeddingFit.of(data.schema(), data.validation(), run.data().splitsWideBins());

@@ -79,7 +79,11 @@ public final class RunAssembly {
   private final UnaryOperator<LocalTask> tasks;
 
   private RunAssembly(RunDescription description, NodeShare share, Optional<SavedModel> from) {
-    this(description, share, share.screening(description), from);
+    this(
+        description,
+        share,
+        share.screening(description),
+        from.map(model -> model.withKnots(share.embeddings())));
   }
 
   private RunAssembly(

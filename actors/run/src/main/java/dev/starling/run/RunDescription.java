@@ -295,6 +295,7 @@ public record RunDescription(
    *     none
    * @param splitsWideBins whether {@code tabular} adds knots to the wide bins of a number; false
    *     only for a stored run whose checkpoints have no such knots
+   * @param extendsKnots whether {@code tabular} adds knots to its start model; false likewise
    */
   @RecordBuilder
   public record Data(
@@ -307,7 +308,8 @@ public record RunDescription(
       DataPlan dataPlan,
       List<Long> seed,
       String sender,
-      boolean splitsWideBins)
+      boolean splitsWideBins,
+      boolean extendsKnots)
       implements RunDescriptionDataBuilder.With {
     /** The source of a run among sites, each of which trains on its own table. */
     public static final SourceSpec SITES = SourceSpec.parse("csv:sites:");

@@ -31,12 +31,14 @@ public final class RunMigration {
 
   private static final int BEHAVIOUR_OF_0_7 = 8;
   private static final String READING_OF_0_7 = "7";
+  private static final String READING_OF_0_8 = "8";
 
   /** The value of each key for a run that was stored before the key existed. */
   private static final Map<Key<?>, String> ABSENT =
       Map.ofEntries(
           Map.entry(Keys.READING, "1"),
           Map.entry(Keys.SHARDED, "off"),
+          Map.entry(Keys.EXTEND_KNOTS, "false"),
           Map.entry(Keys.NORMALIZER, "ignore"),
           Map.entry(Keys.STAGE_LAYERS, "balanced"),
           Map.entry(Keys.MEAN_UPDATES, "2000"),
@@ -97,6 +99,7 @@ public final class RunMigration {
     }
     // A run that was sharded says so, and former reading rules must not be sharded in a new way.
     if (has(stored, Keys.SHARDED, Key.AUTO)
+        && !has(stored, Keys.READING, READING_OF_0_8)
         && !has(stored, Keys.READING, Keys.READING.defaultText())) {
       pinned.put(Keys.SHARDED.name(), "off");
     }
@@ -122,7 +125,8 @@ public final class RunMigration {
         (hasFormerDefault ? file.withoutPath(Keys.CHECKPOINT_DIR.name()) : file)
             .withoutPath(BEHAVIOUR)
             .withoutPath(Keys.READING.name())
-            .withoutPath(Keys.SPLIT_BINS.name()));
+            .withoutPath(Keys.SPLIT_BINS.name())
+            .withoutPath(Keys.EXTEND_KNOTS.name()));
   }
 
   /**
@@ -133,9 +137,11 @@ public final class RunMigration {
         BEHAVIOUR,
         List.of(Key.AUTO, Integer.toString(BEHAVIOUR_OF_0_7)),
         Keys.READING.name(),
-        List.of(Key.AUTO, READING_OF_0_7, Keys.READING.defaultText()),
+        List.of(Key.AUTO, READING_OF_0_7, READING_OF_0_8, Keys.READING.defaultText()),
         Keys.SPLIT_BINS.name(),
-        List.of(Key.AUTO, Keys.SPLIT_BINS.defaultText()));
+        List.of(Key.AUTO, Keys.SPLIT_BINS.defaultText()),
+        Keys.EXTEND_KNOTS.name(),
+        List.of(Key.AUTO, Keys.EXTEND_KNOTS.defaultText()));
   }
 
   /**

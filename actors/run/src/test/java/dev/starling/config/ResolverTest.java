@@ -141,7 +141,8 @@ class ResolverTest {
               .isEqualTo(bySet.render());
         }
         // Under DP-SGD no batch size is derived, and a stated one replaces the sampling rate.
-        if (!(isPrivate && key.equals(Keys.BATCH))) {
+        // A stated gossip rate of 0 turns gossip off.
+        if (!(isPrivate && key.equals(Keys.BATCH)) && !key.equals(Keys.GOSSIP_RATE)) {
           assertThat(values(bySet)).as(what).isEqualTo(resolved);
         }
       }

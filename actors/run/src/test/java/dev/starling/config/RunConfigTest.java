@@ -43,6 +43,7 @@ class RunConfigTest {
                 DataPlan.NONE,
                 List.of(),
                 "",
+                true,
                 true));
     assertThat(run.limits()).isEqualTo(new RunDescription.Limits(2000, 0, 0, 0, true, false));
     assertThat(run.clock().isPaced()).isFalse();
@@ -178,7 +179,7 @@ class RunConfigTest {
 
   @Test
   void shouldWarnOfAKeyThatHasNoEffect() throws IOException {
-    RunConfig config = load("gossip.rate = 10\n", "clock.speeds=1,2");
+    RunConfig config = load("gossip.rate = 10\n", "clock.speeds=1,2", "gossip.capacity=law");
 
     String rate =
         file()
@@ -256,8 +257,9 @@ class RunConfigTest {
               holdout-by = ""
               class-weights = "none"
               sample-weights = ""
-              reading = 8
+              reading = 9
               split-bins = true
+              extend-knots = true
               seed = auto
               split = "dirichlet:0.1"
               placement = "shared"

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.config.Hardware;
 import dev.starling.config.RunConfig;
 import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.model.ColumnEmbedding;
 import dev.starling.run.shard.TableWorkers;
+import dev.starling.saved.ModelDescription;
+import dev.starling.saved.ModelJson;
+import dev.starling.saved.NpyFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -85,6 +89,29 @@ class LocalSurveyTest {
       assertThat(onNode.data().schema()).isEqualTo(submitted.data().schema());
       assertThat(onNode.embeddings()).usingRecursiveComparison().isEqualTo(submitted.embeddings());
     }
+  }
+
+  @Test
+  void shouldExtendTheKnotsOfAStartModelOverTheRowsOfAllNodes() throws IOException {
+    RunAssembly first = surveyed(TABULAR);
+    DataSchema schema = first.data().schema();
+    int dose = first.embeddings().get(1).feature();
+    List<ColumnEmbedding> narrow =
+        List.of(
+            first.embeddings().get(0),
+            new ColumnEmbedding.Numeric(dose, 1, new float[] {0, 1}, 0, 1));
+    ModelDescription start = ModelDescription.of("test", "tabular", schema, narrow);
+    Files.writeString(folder.resolve("model.json"), ModelJson.write(start));
+    NpyFile.write(folder.resolve("model.npy"), new float[start.parameters()]);
+
+    RunAssembly run = surveyed("run.from=\"" + folder.resolve("model.npy") + "\"");
+
+    float[] knots = ((ColumnEmbedding.Numeric) run.embeddings().get(1)).knots();
+    assertThat(run.data().schema()).isEqualTo(schema);
+    assertThat(schema.columns().get(1).scales().get(0).undo(knots[knots.length - 1]))
+        .isEqualTo(4999.5);
+    assertThat(knots).hasSizeGreaterThan(150);
+    assertThat(onNode(run, "a").start().orElseThrow()).isEqualTo(run.start().orElseThrow());
   }
 
   @Test

@@ -47,7 +47,8 @@ class RunMigrationTest {
     assertThat(run.clock().lead()).isZero();
     assertThat(config.text("steps.optimizer")).isEqualTo("sgd");
     assertThat(run.gossip().algorithmName()).isEqualTo("exchange");
-    assertThat(RunConfig.open(RunDirectory.at(folder)).describe()).isEqualTo(run);
+    assertThat(RunConfig.open(RunDirectory.at(folder)).describe())
+        .isEqualTo(run.withData(run.data().withExtendsKnots(false)));
   }
 
   @ParameterizedTest
@@ -150,6 +151,19 @@ class RunMigrationTest {
   }
 
   @Test
+  void shouldAddKnotsToAStartModelOnlyInANewRunAndInItsResumption() throws IOException {
+    RunDirectory directory = RunDirectory.at(folder);
+    Files.writeString(directory.versions(), "starling 0.8.0\n");
+    write("config.conf", FIRST_RELEASE);
+    assertThat(RunConfig.open(directory).describe().data().extendsKnots()).isFalse();
+
+    RunConfig started = load(directory.config());
+    assertThat(started.describe().data().extendsKnots()).isTrue();
+    write("config.conf", started.render());
+    assertThat(RunConfig.open(directory).describe().data().extendsKnots()).isTrue();
+  }
+
+  @Test
   void shouldStartACopyOfAStoredConfigurationUnderTodaysRules() throws IOException {
     Path copy = write("copy.conf", FIRST_RELEASE + "run.behaviour = 6, data.reading = 5");
 
@@ -158,7 +172,13 @@ class RunMigrationTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"run.behaviour=auto", "run.behaviour=8", "data.reading=auto", "data.reading=7"})
+      strings = {
+        "run.behaviour=auto",
+        "run.behaviour=8",
+        "data.reading=auto",
+        "data.reading=7",
+        "data.reading=8"
+      })
   void shouldAcceptTheVersionsThatAFileOfTheLastReleaseStates(String stated) throws IOException {
     String plain = RunConfig.load(Optional.empty(), List.of()).render();
 

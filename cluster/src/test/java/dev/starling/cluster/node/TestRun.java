@@ -107,6 +107,7 @@ public final class TestRun {
         DataPlan.NONE,
         List.of(),
         "",
+        true,
         true);
   }
 

@@ -179,6 +179,18 @@ record LearnerTrial(
     return lines;
   }
 
+  @Override
+  public Optional<IdleKey> overriddenRate() {
+    String key = Keys.GOSSIP_RATE.name();
+    if (!settings.containsKey(key)) {
+      return Optional.empty();
+    }
+    RunDescription.Gossip gossip = plan.config(0).describe().gossip();
+    return gossip.capacity().equals("law") && gossip.rate() > 0
+        ? idle(key, "gossip.capacity is law, which derives the rate from gossip.staleness-target")
+        : Optional.empty();
+  }
+
   private Optional<IdleKey> idle(String key, String cause) {
     return Optional.ofNullable(settings.get(key)).map(value -> IdleKey.of(key, value, cause));
   }

@@ -56,6 +56,11 @@ public interface Trial {
     return List.of();
   }
 
+  /** Returns the point's gossip rate if it is above 0, and the staleness law takes its place. */
+  default Optional<IdleKey> overriddenRate() {
+    return Optional.empty();
+  }
+
   /** Returns sentences on the defaults that a reader of the results needs to know. */
   default List<String> notes() {
     return List.of();

@@ -2,6 +2,7 @@ package dev.starling.sim.sweep;
 
 import dev.starling.config.AlgorithmKeys;
 import dev.starling.config.IdleKey;
+import dev.starling.config.RunConfigException;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweepPoint;
@@ -32,6 +33,30 @@ public final class IneffectiveKeys {
   public static List<String> beforeRuns(Experiment experiment) {
     Map<SweepPoint, List<IdleKey>> warnings = new LinkedHashMap<>();
     experiment.points().forEach(point -> warnings.put(point, point.trial().warnings()));
+    return reported(experiment, warnings);
+  }
+
+  /**
+   * Refuses a gossip rate that the staleness law overrides, unless it is a shared value that
+   * another arm uses. The results would be labelled with a rate that no run had.
+   *
+   * @throws RunConfigException naming the rate
+   */
+  public static void requireRatesInEffect(Experiment experiment) {
+    Map<SweepPoint, List<IdleKey>> warnings = new LinkedHashMap<>();
+    for (SweepPoint point : experiment.points()) {
+      warnings.put(point, point.trial().overriddenRate().stream().toList());
+    }
+    List<String> lines = reported(experiment, warnings);
+    if (!lines.isEmpty()) {
+      throw new RunConfigException(
+          lines.getFirst()
+              + "; set gossip.capacity = fixed beside the rate, and give the staleness law an arm without it");
+    }
+  }
+
+  private static List<String> reported(
+      Experiment experiment, Map<SweepPoint, List<IdleKey>> warnings) {
     Set<String> lines = new LinkedHashSet<>();
     for (SweepKey key : experiment.keys()) {
       boolean isAlwaysIgnored =

@@ -66,7 +66,9 @@ public enum ReadingRule {
   /** Rows that belong together are held out together without an option. */
   RELATED_ROWS(8),
   /** A category is the same in any letter case. */
-  ANY_CASE(8);
+  ANY_CASE(8),
+  /** The client 2.0 precedes 10.0, and the folder client=2 precedes client=10. */
+  NUMBERED_CLIENTS(9);
 
   final int since;
 

@@ -14,7 +14,7 @@ public record ReadingVersion(int number) {
   public static final String OPTION = "reading";
 
   /** The version of new runs, and of a source without the option. It has every rule. */
-  public static final ReadingVersion LATEST = new ReadingVersion(8);
+  public static final ReadingVersion LATEST = new ReadingVersion(9);
 
   /**
    * Returns the version that {@code source} asks for.

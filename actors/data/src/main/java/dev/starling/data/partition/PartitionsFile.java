@@ -1,5 +1,6 @@
 package dev.starling.data.partition;
 
+import dev.starling.data.Clients;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSplit;
 import dev.starling.data.SourceRows;
@@ -9,15 +10,21 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The user's own partitions, of the split {@code file:PATH}: a JSON array with an array of row
- * numbers per learner. The numbers count the {@link SourceRows} from 0. A row may be listed several
- * times or not at all, and is skipped if it is held out.
+ * numbers per learner, or an object with one per client, which are taken {@link Clients#inOrder}.
+ * The numbers count the {@link SourceRows} from 0. A row may be listed several times or not at all,
+ * and is skipped if it is held out.
  */
 public record PartitionsFile(Path path) {
   static final String PREFIX = "file:";
@@ -70,15 +77,26 @@ public record PartitionsFile(Path path) {
     return new Partitions(data.train(), 0, rows);
   }
 
+  private static int[][] parse(byte[] json) {
+    JsonMapper mapper =
+        JsonMapper.builder()
+            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
+    try (JsonParser parser = mapper.createParser(json)) {
+      if (parser.nextToken() != JsonToken.START_OBJECT) {
+        return mapper.readValue(json, int[][].class);
+      }
+    }
+    Map<String, int[]> byClient = mapper.readValue(json, new TypeReference<>() {});
+    return Clients.inOrder(byClient.keySet()).stream().map(byClient::get).toArray(int[][]::new);
+  }
+
   private int[][] read() {
     String expected =
-        " must be JSON with a list of row numbers per learner, such as [[0, 2], [1, 3]]";
+        " must be JSON with a list of row numbers per learner, such as [[0, 2], [1, 3]] or {\"0\": [0, 2], \"1\": [1, 3]}";
     try (InputStream in = DataFile.open(path)) {
-      int[][] rows =
-          JsonMapper.builder()
-              .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-              .build()
-              .readValue(in.readAllBytes(), int[][].class);
+      int[][] rows = parse(in.readAllBytes());
       if (rows == null || rows.length == 0 || Arrays.asList(rows).contains(null)) {
         throw new DataException(path + expected);
       }

@@ -131,7 +131,12 @@ final class FileSplit {
       data = data.withHeldOut(data.validation(), weighted);
     }
     return annotated(
-        data, Clients.of(select(clients, parts, StratifiedHoldOut.TRAIN), testClients), parts);
+        data,
+        Clients.of(
+            select(clients, parts, StratifiedHoldOut.TRAIN),
+            testClients,
+            reading.has(ReadingRule.NUMBERED_CLIENTS)),
+        parts);
   }
 
   /** Returns the column of clients; "" if there is none. */

@@ -79,6 +79,10 @@ class PartitionsFileTest {
         "[[0], [1]] [[2]] | must be JSON",
         "[0, 1] | must be JSON",
         "[] | must be JSON",
+        "{} | must be JSON",
+        "{\"0\": [0], \"1\": null} | must be JSON",
+        "{\"0\": [0], \"1\": [1.5]} | must be JSON",
+        "{\"0\": [0], \"1\": [1], \"1\": [2]} | must be JSON",
         "null | must be JSON",
         "'' | must be JSON"
       })
@@ -88,6 +92,20 @@ class PartitionsFileTest {
     assertThatThrownBy(() -> partition(data, json, 2))
         .isInstanceOf(DataException.class)
         .hasMessageContaining("partitions.json " + message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 9, 10", "-3, -1, 0", "10, 9, a"})
+  void shouldOrderTheClientsOfAnObjectByNumberIfAllNamesAreNumbers(
+      String first, String second, String third) throws IOException {
+    DataSplit data = DataSources.open("synthetic:sine?samples=10", SEED);
+    String json = "{\"%s\": [2], \"%s\": [0], \"%s\": [1]}".formatted(third, first, second);
+
+    Partitions partitions = partition(data, json, 3);
+
+    for (int learner = 0; learner < 3; learner++) {
+      assertThat(partitions.rows(learner)).containsExactly(learner);
+    }
   }
 
   private Partitions partition(DataSplit data, String json, int learners) throws IOException {

@@ -85,12 +85,12 @@ class TrainKeyOptionTest {
   }
 
   @Test
-  void shouldChooseBetweenAFixedRateAndTheLaw() {
+  void shouldChooseBetweenAFixedRateAndTheLaw(@TempDir Path own) throws IOException {
     assertThat(describe(Map.of(TrainKeyOption.GOSSIP_RATE, "7")).gossip().isFixedRate()).isTrue();
     RunDescription law =
         describe(
-            Optional.empty(),
-            List.of("gossip.rate=7"),
+            Optional.of(Files.writeString(own.resolve("rate.conf"), "gossip.rate = 7")),
+            List.of(),
             Map.of(TrainKeyOption.STALENESS_TARGET, "2"));
     assertThat(law.gossip().isFixedRate()).isFalse();
     assertThat(law.gossip().stalenessTarget()).isEqualTo(2);

@@ -49,6 +49,10 @@ public final class ExperimentRun {
     try {
       Files.createDirectories(directory);
       SweepRows log = SweepRows.open(directory, planned, Versions.starling());
+      if (log.isEmpty()) {
+        // An experiment that an earlier release has begun goes on, with a warning.
+        IneffectiveKeys.requireRatesInEffect(planned);
+      }
       List<String> ignored = IneffectiveKeys.beforeRuns(planned);
       ignored.forEach(listener::onWarning);
       SweepRunner.run(planned, log, jobs, listener);

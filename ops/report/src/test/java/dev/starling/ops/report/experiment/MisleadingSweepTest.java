@@ -22,6 +22,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MisleadingSweepTest {
   @TempDir private Path directory;
@@ -57,6 +59,34 @@ class MisleadingSweepTest {
         .singleElement()
         .asString()
         .startsWith("In the arm 'c', gossip.staleness-target = 4 has no effect");
+  }
+
+  @Test
+  void shouldGossipAtASweptRate() throws Exception {
+    List<String> table = run(1, "sweep.gossip.rate=[0, 500]");
+
+    assertThat(warnings).isEmpty();
+    assertThat(table).noneMatch(line -> line.contains("no effect"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "sweep.gossip={rate=[5, 500], capacity=law}",
+        "sweep.gossip={rate=5, staleness-target=[1, 2]}",
+        "arms=[{label=a}, {label=b, gossip {rate=5, capacity=law}}]"
+      })
+  void shouldRefuseARateThatTheLawOverrides(String set) {
+    assertThatThrownBy(() -> run(1, set))
+        .isInstanceOf(RunConfigException.class)
+        .hasMessageContaining("gossip.rate = 5 has no effect: gossip.capacity is law");
+  }
+
+  @Test
+  void shouldLetAnArmUseTheLawInPlaceOfASharedRate() throws Exception {
+    run(1, "sweep.gossip.rate=5", "arms=[{label=a}, {label=b, gossip.staleness-target=2}]");
+
+    assertThat(warnings).isEmpty();
   }
 
   @Test
