@@ -73,7 +73,7 @@ class SharedClusterTest {
         .isEqualTo("rwx------");
     Path foreign = Files.createDirectory(folder.resolve("n2/run-foreign"));
     Files.writeString(foreign.resolve("build.txt"), "another build");
-    Files.writeString(foreign.resolve("outcome.bin"), "a message of that build");
+    Files.writeString(foreign.resolve("outcome.bin"), "starling results 7 0\n");
 
     try (ClusterNode n2 = start("n2");
         ClusterNode n1 = start("n1", n2)) {
@@ -93,7 +93,7 @@ class SharedClusterTest {
       assertThat(run("fetch " + first + " --out " + folder.resolve("again")).err())
           .contains("no reachable node has results");
       assertThat(run("fetch foreign --out " + folder.resolve("foreign")).err())
-          .contains("another build has stored them");
+          .contains("run foreign", "have format 7", "formats up to 2");
     }
     assertThat(foreign.resolve("outcome.bin")).exists();
     IoUtil.delete(foreign.toFile(), false);

@@ -153,8 +153,13 @@ class StoredRunsTest {
   }
 
   private void unpack(String release) throws IOException {
+    unpack(release, folder);
+  }
+
+  static void unpack(String release, Path folder) throws IOException {
     try (ZipInputStream zip =
-        new ZipInputStream(getClass().getResourceAsStream("releases/" + release + ".zip"))) {
+        new ZipInputStream(
+            StoredRunsTest.class.getResourceAsStream("releases/" + release + ".zip"))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path file = folder.resolve(entry.getName());
         if (entry.isDirectory()) {

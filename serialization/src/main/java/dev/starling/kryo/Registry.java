@@ -24,7 +24,7 @@ import java.util.zip.CRC32C;
  */
 final class Registry {
   /** Lower ids are those of Kryo's primitives, and of arrays, lists and actor references. */
-  private static final int FIRST_ID = 32;
+  static final int FIRST_ID = 32;
 
   /** Keeps an encoded id within four bytes. */
   private static final int IDS = 1 << 27;

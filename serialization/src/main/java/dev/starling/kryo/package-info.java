@@ -27,9 +27,10 @@
  *   <li>a {@code List} of any of these.
  * </ul>
  *
- * <p>No component may be null. The encoding is Kryo's, with numbers of fixed width. It may change
- * between builds, because only nodes with the same {@link dev.starling.kryo.MessageFingerprint}
- * form a cluster, and no message is stored.
+ * <p>No component may be null. The encoding is Kryo's, with numbers of fixed width. The records may
+ * change between builds, because only nodes with the same {@link
+ * dev.starling.kryo.MessageFingerprint} form a cluster, and a message is stored only with its
+ * {@link dev.starling.kryo.MessageSchema}.
  *
  * <p>Input is untrusted: lengths are checked against the remaining bytes before any allocation,
  * nesting is bounded, no class is looked up by name, trailing bytes are an error, and every failure

@@ -32,9 +32,18 @@ public record CounterTotals(long[] counts) {
    * Totals travel as a bare array, so only nodes with the same layout can add them.
    */
   public static String layoutFingerprint() {
-    return fingerprint(
-        Stream.<Counter>concat(Stream.of(LearnerCounter.values()), Stream.of(LaneCounter.values()))
-            .toList());
+    return fingerprint(counters());
+  }
+
+  /** Returns the counters' names in the order of their indexes, under which totals are stored. */
+  public static List<String> names() {
+    return counters().stream().map(Counter::toString).toList();
+  }
+
+  private static List<Counter> counters() {
+    return Stream.<Counter>concat(
+            Stream.of(LearnerCounter.values()), Stream.of(LaneCounter.values()))
+        .toList();
   }
 
   static String fingerprint(List<Counter> counters) {

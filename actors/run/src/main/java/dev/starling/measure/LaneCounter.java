@@ -149,7 +149,7 @@ public enum LaneCounter implements Counter {
   DRAWS_PEERS;
 
   @Override
-  @SuppressWarnings("EnumOrdinal") // Positions are never stored.
+  @SuppressWarnings("EnumOrdinal") // Positions are stored only with their names.
   public int index() {
     return LearnerCounter.COUNT + ordinal();
   }

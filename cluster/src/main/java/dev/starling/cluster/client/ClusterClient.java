@@ -9,7 +9,6 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.Patterns;
-import akka.serialization.SerializationExtension;
 import com.typesafe.config.Config;
 import dev.starling.cluster.Futures;
 import dev.starling.cluster.HostPort;
@@ -27,6 +26,7 @@ import dev.starling.cluster.messages.LinksRead;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.ResultFormat;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunPart;
 import dev.starling.cluster.messages.RunResult;
@@ -381,10 +381,7 @@ public final class ClusterClient implements AutoCloseable {
   /** Returns what the reachable nodes store of a run. */
   public StoredResults stored(String runId) {
     return new StoredResults(
-        this,
-        SerializationExtension.get(Adapter.toClassic(system)),
-        actorsOnNodes(ReporterMessage.ACTOR),
-        runId);
+        this, new ResultFormat(system), actorsOnNodes(ReporterMessage.ACTOR), runId);
   }
 
   private <M> List<ActorRef<M>> actorsOnNodes(String name) {

@@ -1,11 +1,12 @@
 package dev.starling.cluster.client;
 
 import akka.actor.typed.ActorRef;
-import akka.serialization.Serialization;
+import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.files.FileMessage.FileChunk;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.ReporterMessage.ReadStored;
+import dev.starling.cluster.messages.ResultFormat;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResultBuilder;
 import dev.starling.cluster.messages.StoredOutcome;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 /** Reads what the reachable nodes store of one run, and skips a silent node. All methods block. */
 public record StoredResults(
     ClusterClient client,
-    Serialization serialization,
+    ResultFormat format,
     List<ActorRef<ReporterMessage>> nodes,
     String runId) {
 
@@ -32,13 +33,26 @@ public record StoredResults(
 
   /**
    * Returns the outcome, whose result names the nodes that store it now; empty if there is none.
+   *
+   * @throws IllegalArgumentException if every copy is damaged or has an unknown format
    */
   public Optional<StoredOutcome> outcome() {
     Map<ActorRef<ReporterMessage>, StoredOutcome> copies = new HashMap<>();
+    IllegalArgumentException unreadable = null;
     for (ActorRef<ReporterMessage> node : nodes) {
-      read(node, StoredOutcome.FILE)
-          .ifPresent(bytes ->
-              copies.put(node, serialization.deserialize(bytes, StoredOutcome.class).get()));
+      Optional<byte[]> file = read(node, StoredOutcome.FILE);
+      try {
+        file.ifPresent(bytes -> copies.put(node, format.read(bytes, StoredOutcome.class)));
+      } catch (IllegalArgumentException fault) {
+        unreadable =
+            new IllegalArgumentException(
+                "cannot read the results of run %s on the node at %s: %s"
+                    .formatted(runId, NodeAddress.text(node.path().address()), fault.getMessage()),
+                fault);
+      }
+    }
+    if (copies.isEmpty() && unreadable != null) {
+      throw unreadable;
     }
     // A node that was down while the run was resumed still has an earlier part.
     int part = copies.values().stream().mapToInt(StoredResults::partOf).max().orElse(0);

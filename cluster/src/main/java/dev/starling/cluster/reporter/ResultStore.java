@@ -2,9 +2,6 @@ package dev.starling.cluster.reporter;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
-import akka.serialization.Serialization;
-import akka.serialization.SerializationExtension;
-import dev.starling.actor.ControlMessage;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.files.FileMessage.FileChunk;
 import dev.starling.cluster.joining.Build;
@@ -14,6 +11,7 @@ import dev.starling.cluster.messages.CoordinatorMessage.RunFile;
 import dev.starling.cluster.messages.LinksRead;
 import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.ResultFormat;
 import dev.starling.cluster.messages.RunPart;
 import dev.starling.cluster.messages.StoredOutcome;
 import dev.starling.data.ShareableText;
@@ -57,9 +55,10 @@ import org.slf4j.LoggerFactory;
  * A node's results of the runs that nobody has fetched, in a directory that only its user can read.
  *
  * <p>Each run has a folder with the submitter's files, the learning curve, and after its end the
- * node's models, its link counters and the {@link StoredOutcome}. The last two are messages of the
- * build that {@value #BUILD} names, and that file is written last. All others have the formats of a
- * run directory. If a write fails, the models stay on the lanes, and no run may replace them.
+ * node's models, its link counters and the {@link StoredOutcome}. The last two have the {@link
+ * ResultFormat}, and all others the formats of a run directory. {@value #BUILD} names the build
+ * that wrote them, and is written last. If a write fails, the models stay on the lanes, and no run
+ * may replace them.
  *
  * <p>Operations take effect in the order of the calls, on the store's own thread. Thread-safe.
  */
@@ -75,7 +74,7 @@ public final class ResultStore {
 
   private final Path root;
   private final boolean isTemporary;
-  private final Serialization serialization;
+  private final ResultFormat format;
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(task -> Daemons.create("starling-results", task));
   private final Map<RunPart, WaitingRun> finished = new ConcurrentHashMap<>();
@@ -98,17 +97,20 @@ public final class ResultStore {
         directory.orElseGet(
             () -> SpillDirectory.get().resolve("starling-results-" + UUID.randomUUID()));
     isTemporary = directory.isEmpty();
-    serialization = SerializationExtension.get(Adapter.toClassic(system));
+    format = new ResultFormat(system);
     folders().stream().filter(ResultStore::isFinished).forEach(each -> submit(() -> load(each)));
     Adapter.toClassic(system).registerOnTermination((Runnable) this::close);
   }
 
   private void load(Path folder) throws IOException {
-    String build = Files.readString(folder.resolve(BUILD));
-    if (build.equals(Build.current().text())) {
+    try {
       list(read(folder.resolve(StoredOutcome.FILE), StoredOutcome.class));
-    } else {
-      LOG.warn("{} holds unfetched results, which only the build '{}' serves", folder, build);
+    } catch (IllegalArgumentException unreadable) {
+      LOG.warn(
+          "cannot read the unfetched results in {}, of the build '{}': {}",
+          folder,
+          Files.readString(folder.resolve(BUILD)),
+          unreadable.getMessage());
     }
   }
 
@@ -177,7 +179,7 @@ public final class ResultStore {
         models.getNow(null);
         RunDirectory folder = create(runId);
         trained.ifPresent(run -> addLinks(folder, run));
-        folder.write(folder.root().resolve(StoredOutcome.FILE), bytesOf(outcome));
+        folder.write(folder.root().resolve(StoredOutcome.FILE), format.write(outcome));
         folder.write(folder.root().resolve(BUILD), Build.current().text());
         if (!isTemporary) {
           Daemons.create("starling-fsync", () -> force(folder.root())).start();
@@ -219,7 +221,7 @@ public final class ResultStore {
     long end = LinkGathering.countOf(run.assembly().origins());
     for (long from = 0; from < end; ) {
       LinkPart page = run.grid().linkPart(run.links(), from);
-      folder.write(linksFile(folder, from), bytesOf(new LinksRead(page)));
+      folder.write(linksFile(folder, from), format.write(new LinksRead(page)));
       from += page.sent().length;
     }
   }
@@ -289,17 +291,14 @@ public final class ResultStore {
   void answer(ReporterMessage.ReadStored read) {
     Path file = folder(read.runId()).root().resolve(RunFile.requireName(read.name()));
     submit(() -> {
-      boolean isOutcome = read.name().equals(StoredOutcome.FILE);
       boolean isInMemory =
-          isOutcome && unwritten != null && unwritten.outcome().run().id().equals(read.runId());
-      // No client could decode the outcome of another build, which is not listed.
-      boolean isListed = runs().stream().anyMatch(run -> run.runId().equals(read.runId()));
+          read.name().equals(StoredOutcome.FILE)
+              && unwritten != null
+              && unwritten.outcome().run().id().equals(read.runId());
       try (InputStream in =
           isInMemory
-              ? new ByteArrayInputStream(bytesOf(unwritten.outcome()))
-              : Files.exists(file) && (isListed || !isOutcome)
-                  ? Files.newInputStream(file)
-                  : InputStream.nullInputStream()) {
+              ? new ByteArrayInputStream(format.write(unwritten.outcome()))
+              : Files.exists(file) ? Files.newInputStream(file) : InputStream.nullInputStream()) {
         in.skipNBytes(read.offset());
         read.replyTo().tell(new FileChunk(in.readNBytes(ReporterMessage.ReadStored.MAX_BYTES)));
       }
@@ -353,11 +352,7 @@ public final class ResultStore {
     return folder.root().resolve("links-" + from + ".bin");
   }
 
-  private byte[] bytesOf(ControlMessage message) {
-    return serialization.serialize(message).get();
-  }
-
   private <M> M read(Path file, Class<M> type) throws IOException {
-    return serialization.deserialize(Files.readAllBytes(file), type).get();
+    return format.read(Files.readAllBytes(file), type);
   }
 }

@@ -123,7 +123,7 @@ record ClusterFetch(
     return cluster.follow(runId, 0, event -> {}) instanceof RunEvent.Refused refused
         ? RunFollower.failureOf(refused, null)
         : new IllegalArgumentException(
-            "no reachable node has results of run %s: they have been fetched, another build has stored them, or the id is wrong; see starling status %s"
+            "no reachable node has results of run %s: they have been fetched, or the id is wrong; see starling status %s"
                 .formatted(runId, clusterOptions));
   }
 
