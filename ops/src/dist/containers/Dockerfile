@@ -2,9 +2,11 @@
 # The archive must be that of the image's architecture: linux-x86_64 for amd64, linux-arm64 for arm64.
 FROM debian:trixie-slim
 
-# The fonts are for the plots of a run. ND4J needs libgomp, and brings it only for x86-64.
+# Plots need fonts, and HarfBuzz, which the JRE only recommends.
+# ND4J needs libgomp, and brings it only for x86-64.
 RUN apt-get update \
-  && apt-get install -y --no-install-recommends openjdk-25-jre-headless fontconfig fonts-dejavu-core libgomp1 \
+  && apt-get install -y --no-install-recommends openjdk-25-jre-headless fontconfig fonts-dejavu-core \
+    libharfbuzz0b libgomp1 \
   && rm -rf /var/lib/apt/lists/*
 
 # The image has no Python. For runs with Python code, add python3-torch above, or install PyTorch

@@ -53,6 +53,19 @@ class ContainersTest {
   }
 
   @Test
+  void shouldInstallWhatAHeadlessJavaNeedsToDrawText() {
+    assertThat(FOLDER.resolve("Dockerfile"))
+        .content()
+        .contains(" fontconfig ", " fonts-dejavu-core ", " libharfbuzz0b ");
+  }
+
+  @Test
+  void shouldKeepTheServiceRunningIfAWorkerIsKilledForLackOfMemory() throws IOException {
+    assertThat(Files.readAllLines(FOLDER.resolveSibling("systemd/starling.service")))
+        .containsSubsequence("[Service]", "OOMPolicy=continue", "[Install]");
+  }
+
+  @Test
   void shouldRunPodsAsTheNumericUserOfTheImageUnderTheRestrictedPolicy() throws IOException {
     assertThat(Files.readString(FOLDER.resolve("Dockerfile")))
         .contains("useradd --uid 10001 ", "\nUSER 10001:10001\n");
