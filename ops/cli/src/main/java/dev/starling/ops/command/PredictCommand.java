@@ -150,11 +150,10 @@ public final class PredictCommand extends BaseCommand implements Callable<Intege
     Predictions predictions =
         new Predictions(saved, decision, Runtime.getRuntime().availableProcessors());
     if (out != null) {
-      // The table that the model was trained on would look like its predictions.
-      boolean isAmbiguous = saved.description().data().target().name().equals("prediction");
       OutputFile.write(
           out,
-          isAmbiguous ? List.of() : input.columns(),
+          input.columns(),
+          predictions,
           interruption,
           rows -> write(predictions, input, format, rows));
     } else {

@@ -15,8 +15,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
@@ -24,11 +24,9 @@ import org.agrona.IoUtil;
  * output. A target that is not a regular file, such as a pipe, is written directly. Stateless.
  */
 public final class OutputFile {
-  /** The columns that follow those of the input. */
-  private static final Pattern ADDED_COLUMNS = Pattern.compile(",prediction_*(,probability .*)?$");
-
+  /** A value that is no object, with its colon. */
   private static final Pattern JSON_VALUE =
-      Pattern.compile("(?<=\"):(\"(?:[^\"\\\\]++|\\\\.)*+\"|[^,}]*)");
+      Pattern.compile("(?<=\"):(?!\\{)(\"(?:[^\"\\\\]++|\\\\.)*+\"|[^,}]*)");
 
   private OutputFile() {}
 
@@ -40,17 +38,23 @@ public final class OutputFile {
   /**
    * Writes the file. One that exists keeps its permissions.
    *
-   * @param columns those of the input. A table that ends in {@code prediction} without
-   *     probabilities may be anyone's, and is replaced only if it has just these before it.
-   * @throws IllegalArgumentException if it holds anything but predictions, or is being written
+   * @param columns those of the input
+   * @throws IllegalArgumentException if it has other columns than the predictions for these, or is
+   *     being written
    * @throws IOException with the file's name, if it cannot be written
    */
   public static void write(
-      Path file, List<String> columns, Interruption interruption, Content content)
+      Path file,
+      List<String> columns,
+      Predictions predictions,
+      Interruption interruption,
+      Content content)
       throws IOException {
-    if (Files.isRegularFile(file) && Files.size(file) > 0 && !holdsPredictions(file, columns)) {
+    if (Files.isRegularFile(file)
+        && Files.size(file) > 0
+        && !holdsPredictions(file, columns, predictions)) {
       throw new IllegalArgumentException(
-          "--out %s exists, and does not hold predictions for these columns: remove it or name another file"
+          "--out %s exists, and does not hold predictions for these columns and classes: remove it or name another file"
               .formatted(file));
     }
     write(file, interruption, content);
@@ -98,31 +102,41 @@ public final class OutputFile {
     }
   }
 
-  /** Returns whether the file's last columns are those that {@code predict} adds, in any format. */
-  private static boolean holdsPredictions(Path file, List<String> columns) {
+  /**
+   * Returns whether the file has exactly the columns that are about to be written, in any format.
+   */
+  private static boolean holdsPredictions(
+      Path file, List<String> columns, Predictions predictions) {
+    List<String> classes = predictions.classes();
+    List<String> names = PredictionWriter.names(columns, classes);
+    if (names.getLast().equals(predictions.target())) {
+      // The table that the model was trained on would look like its predictions.
+      return false;
+    }
     try {
-      String header = plain(headerOf(file));
-      Matcher added = ADDED_COLUMNS.matcher(header);
-      return added.find()
-          && (added.group(1) != null
-              || header.substring(0, added.start()).equals(plain(String.join(",", columns))));
+      if (ParquetFile.isParquet(file)) {
+        return ParquetFile.of(file).names().equals(names);
+      }
+      return Stream.of(
+              new CsvSyntax(names, DecimalMark.POINT).header(),
+              new CsvSyntax(names, DecimalMark.COMMA).header(),
+              String.join("", new JsonSyntax(columns, classes).delimiters()))
+          .map(header -> withoutValues(header.lines().findFirst().orElseThrow()))
+          .anyMatch(withoutValues(firstLineOf(file))::equals);
     } catch (IOException | RuntimeException unreadable) {
       return false;
     }
   }
 
-  private static String headerOf(Path file) throws IOException {
-    if (ParquetFile.isParquet(file)) {
-      return String.join(",", ParquetFile.of(file).names());
-    }
+  private static String firstLineOf(Path file) throws IOException {
     try (BufferedReader text =
         TextFile.of(file.toString(), () -> OutputCodec.open(file), "UTF-8").open()) {
-      return JSON_VALUE.matcher(Objects.toString(text.readLine())).replaceAll("");
+      return Objects.toString(text.readLine());
     }
   }
 
-  /** Removes what the formats add to a list of names. */
-  private static String plain(String names) {
-    return names.replace(';', ',').replaceAll("[\"'\\\\{}]", "");
+  /** Reduces a line of JSON to its keys. */
+  private static String withoutValues(String line) {
+    return line.startsWith("{") ? JSON_VALUE.matcher(line).replaceAll("") : line;
   }
 }

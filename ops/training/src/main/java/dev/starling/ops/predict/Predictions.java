@@ -89,6 +89,18 @@ public final class Predictions {
     }
   }
 
+  /** Returns the classes that get a probability; none for regression. */
+  List<String> classes() {
+    try (Predictor predictor = newPredictor()) {
+      return predictor.classes();
+    }
+  }
+
+  /** Returns the name of the column that the model was trained to predict. */
+  String target() {
+    return model.description().data().target().name();
+  }
+
   /** Returns a line for each column whose written rows are unlike the model's training rows. */
   public List<String> warnings(PredictionInput input) {
     return drift.warnings(input.warnings());

@@ -240,15 +240,56 @@ class PredictionsTest {
     Set<PosixFilePermission> mode = PosixFilePermissions.fromString("rw-r-----");
     Path file = Files.setPosixFilePermissions(Files.createFile(folder.resolve(name)), mode);
     byte[] first = Files.readAllBytes(written(WEIGHT, "height\n1\n", name));
-    SavedModel classifier = model("logistic", Target.ofClasses("kind", List.of("a", "b,c")), 1, 0);
 
-    written(classifier, "height\n2\n", name);
-    written(classifier, "height,prediction\n2,x\n", name);
+    written(WEIGHT, "height\n2\n", name);
     assertThat(Files.readAllBytes(file)).isNotEqualTo(first);
     written(WEIGHT, "height\n1\n", name);
 
     assertThat(file).hasBinaryContent(first);
     assertThat(Files.getPosixFilePermissions(file)).isEqualTo(mode);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a.csv", "a.csv.gz", "a.parquet"})
+  void shouldReplaceOnlyPredictionsForTheSameColumnsAndClasses(String name) throws IOException {
+    written(classifier("a", "b,c"), "height,prediction\n1,x\n", name);
+    Path file = written(classifier("a", "b,c"), "height,prediction\n2,y\n", name);
+    byte[] earlier = Files.readAllBytes(file);
+
+    assertThatThrownBy(() -> written(classifier("a", "d"), "height,prediction\n2,y\n", name))
+        .hasMessageContaining("does not hold predictions for these columns and classes");
+    assertThatThrownBy(() -> written(classifier("a", "b,c"), "height\n2\n", name))
+        .hasMessageContaining("does not hold predictions");
+    assertThat(file).hasBinaryContent(earlier);
+  }
+
+  @Test
+  void shouldReplaceProbabilitiesInJsonButNoTableWithNotesAfterThem() throws IOException {
+    SavedModel model = classifier("a", "b");
+    Files.writeString(folder.resolve("a.csv"), told(model, "height\n1\n", stated(Kind.JSON)));
+    Path file = written(model, "height\n2\n", "a.csv");
+    Files.writeString(file, Files.readString(file).replace("\n", ",note\n"));
+
+    assertThatThrownBy(() -> written(model, "height\n2\n", "a.csv"))
+        .hasMessageContaining("does not hold predictions");
+  }
+
+  @Test
+  void shouldNotTakeATargetNamedPredictionForItsOwnOutput() throws IOException {
+    SavedModel model =
+        model(
+            "linear",
+            Target.ofNumber("prediction", WEIGHT.description().data().target().scale()),
+            1,
+            0);
+    Files.writeString(folder.resolve("a.csv"), "height,prediction\n1,2\n");
+
+    assertThatThrownBy(() -> written(model, "height\n2\n", "a.csv"))
+        .hasMessageContaining("does not hold predictions");
+  }
+
+  private static SavedModel classifier(String... classes) {
+    return model("logistic", Target.ofClasses("kind", List.of(classes)), 1, 0);
   }
 
   @ParameterizedTest
@@ -325,7 +366,11 @@ class PredictionsTest {
         PredictionFormat.of(Optional.empty(), Optional.of(file), DecimalMark.POINT);
     PredictionInput input = input(model, text);
     OutputFile.write(
-        file, input.columns(), Interruption.none(), out -> on(3, model).write(input, format, out));
+        file,
+        input.columns(),
+        on(1, model),
+        Interruption.none(),
+        out -> on(3, model).write(input, format, out));
     return file;
   }
 
