@@ -217,7 +217,7 @@ public final class LocalCluster implements AutoCloseable {
               ClientAddress.ANY,
               token,
               ConfigFactory.parseString(LocalParent.SHORT_FLUSH));
-      client.useAlone(this::haveAllAdvanced);
+      client.useAlone(this::areAllAlive);
       jvms.forEach(LocalJvm::awaitReady);
       client.awaitNodes(jvms.size(), REGISTRATION_TIMEOUT, this::requireAllAlive);
       return client;
@@ -227,15 +227,15 @@ public final class LocalCluster implements AutoCloseable {
       boolean isLate =
           fault.getCause() instanceof TimeoutException
               || fault.getCause() instanceof SocketTimeoutException;
-      if (isLate && haveAllAdvanced()) {
+      if (isLate && areAllAlive()) {
         return connect();
       }
       throw fault;
     }
   }
 
-  private boolean haveAllAdvanced() {
-    return jvms.stream().allMatch(LocalJvm::hasAdvanced);
+  private boolean areAllAlive() {
+    return jvms.stream().allMatch(LocalJvm::isAlive);
   }
 
   private void requireAllAlive() {

@@ -21,11 +21,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
-/** A child JVM that runs one node, and its log file. Used by one thread. */
+/**
+ * A child JVM that runs one node, and its log file. It is killed if it freezes, and then counts as
+ * any JVM that has exited. Used by one thread.
+ */
 public final class LocalJvm {
-  /** A JVM that uses no processor for so long is frozen. */
-  static final long MAX_STILL_SECONDS = 90;
+  /** A JVM that uses no processor for so long is frozen. Even an idle node runs its timers. */
+  static final int MAX_STILL_SECONDS = 60;
 
   /** Begins the line, not meant for people, in which a ready child gives its control address. */
   public static final String READY = "starling-ready ";
@@ -40,13 +45,19 @@ public final class LocalJvm {
   private final ProcessProgress progress;
   private final CompletableFuture<HostPort> ready = new CompletableFuture<>();
   private final CompletableFuture<Void> logged = new CompletableFuture<>();
+  private volatile boolean isFrozen;
 
-  private LocalJvm(String name, Process process, Path log) {
+  /** Used only by the caller of {@link #onSecond}. */
+  private int stillSeconds;
+
+  /** Copies the output of {@code process} to {@code into}, which writes the file {@code log}. */
+  LocalJvm(String name, Process process, Path log, PrintStream into) {
     this.name = name;
     this.process = process;
     this.log = log;
     commands = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
     progress = new ProcessProgress(process.toHandle());
+    Daemons.start(name + "-log", () -> copyOutput(into));
   }
 
   /**
@@ -71,12 +82,29 @@ public final class LocalJvm {
       PrintStream into = new PrintStream(Files.newOutputStream(log), true, StandardCharsets.UTF_8);
       ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
       builder.environment().put(Token.VARIABLE, token.reveal());
-      Process process = builder.start();
-      LocalJvm jvm = new LocalJvm(name, process, log);
-      Daemons.start(name + "-log", () -> jvm.copyOutput(into));
+      LocalJvm jvm = new LocalJvm(name, builder.start(), log, into);
+      Daemons.start(name + "-watch", jvm::watch);
       return jvm;
     } catch (IOException fault) {
       throw new UncheckedIOException(name + " cannot be started: " + fault.getMessage(), fault);
+    }
+  }
+
+  /** Counts checks instead of time, because Ctrl-Z and sleep mode also halt this process. */
+  private void watch() {
+    IdleStrategy second = new SleepingMillisIdleStrategy(TimeUnit.SECONDS.toMillis(1));
+    while (process.isAlive()) {
+      second.idle();
+      onSecond();
+    }
+  }
+
+  /** Kills the JVM if it has used no processor since {@value #MAX_STILL_SECONDS} calls. */
+  void onSecond() {
+    stillSeconds = progress.hasAdvanced() ? 0 : stillSeconds + 1;
+    if (stillSeconds >= MAX_STILL_SECONDS && process.info().totalCpuDuration().isPresent()) {
+      isFrozen = true;
+      process.destroyForcibly();
     }
   }
 
@@ -103,7 +131,15 @@ public final class LocalJvm {
         .onExit()
         .thenCombine(
             logged,
-            (ended, done) -> name + " exited with code " + ended.exitValue() + ": see " + log);
+            (ended, done) ->
+                name
+                    + (isFrozen
+                        ? " froze, and was killed after "
+                            + MAX_STILL_SECONDS
+                            + " s without using a processor"
+                        : " exited with code " + ended.exitValue())
+                    + ": see "
+                    + log);
   }
 
   /** Makes {@link #awaitReady} fail, unless the node is ready. */
@@ -113,20 +149,11 @@ public final class LocalJvm {
 
   /** Blocks until the node is a cluster member, and returns its control-plane address. */
   HostPort awaitReady() {
-    HostPort address;
-    do {
-      address =
-          Futures.join(ready.copy().completeOnTimeout(null, MAX_STILL_SECONDS, TimeUnit.SECONDS));
-    } while (address == null && hasAdvanced());
-    if (address == null) {
-      throw new NodeException(name + " has frozen during its start: see " + log, null);
-    }
-    return address;
+    return Futures.join(ready);
   }
 
-  /** See {@link ProcessProgress#hasAdvanced}. */
-  boolean hasAdvanced() {
-    return progress.hasAdvanced();
+  boolean isAlive() {
+    return process.isAlive();
   }
 
   /** Sends a command of {@link LocalParent}. */
