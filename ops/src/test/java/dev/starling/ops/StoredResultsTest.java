@@ -37,8 +37,7 @@ class StoredResultsTest {
           "/gossip/sent",
           "/gossip/mixed",
           "/gossip/bytes",
-          "/staleness/mean",
-          "/transport/tcpLinks");
+          "/staleness/mean");
 
   @TempDir Path folder;
 
@@ -86,6 +85,7 @@ class StoredResultsTest {
         for (String key : MEASURED) {
           assertThat(now.at(key)).as(run + key).isEqualTo(then.requiredAt(key));
         }
+        assertThat(now.path("transport")).isEqualTo(then.path("transport"));
         assertThat(now.path("departures")).isEqualTo(then.path("departures"));
       }
     }

@@ -1,10 +1,12 @@
 package dev.starling.summary;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.starling.measure.OptionalNumber;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * A node that left a run, and the recovery of its learners. Times are measured by the coordinator;
@@ -20,6 +22,7 @@ import java.util.Locale;
  * @param live those that have recovered so far; for status answers, and not stored in the summary
  * @param fromCheckpoint those that recovered from a checkpoint
  * @param fromPush those that recovered from a peer's push
+ * @param stoppedBy who has removed it with {@code starling stop}; empty if nobody has
  */
 public record NodeDeparture(
     String node,
@@ -31,7 +34,13 @@ public record NodeDeparture(
     int learners,
     @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) int live,
     int fromCheckpoint,
-    int fromPush) {
+    int fromPush,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String stoppedBy) {
+
+  public NodeDeparture {
+    // A summary omits an empty name.
+    stoppedBy = Objects.requireNonNullElse(stoppedBy, "");
+  }
 
   /** Returns the run time of a lost node's last message; NaN if unknown, or if it was not lost. */
   public double lastHeardSeconds() {
@@ -58,7 +67,7 @@ public record NodeDeparture(
 
   /** Describes the departure and the current state of the recovery in one line. */
   public String text() {
-    if (!isLost() || learners == 0) {
+    if (cause.equals("left") || learners == 0) {
       return how();
     }
     String recovered =
@@ -66,7 +75,7 @@ public record NodeDeparture(
             ? String.format(Locale.ROOT, "%d of its %d learners recovered", live, learners)
             : String.format(
                 Locale.ROOT, "its %d learners recovered %.1f s later", learners, recoverySeconds);
-    return how() + (isDated() ? ", " : ": ") + recovered + origins();
+    return how() + (isLost() && isDated() ? ", " : ": ") + recovered + origins();
   }
 
   private boolean isLost() {
@@ -77,12 +86,17 @@ public record NodeDeparture(
     return !Double.isNaN(detectionSeconds) || !Double.isNaN(decisionSeconds);
   }
 
+  /** Returns the start of a sentence about the departure, which names who has caused it. */
+  public String subject() {
+    return "node " + node + (stoppedBy.isEmpty() ? "" : " was stopped by " + stoppedBy + ", and");
+  }
+
   private String how() {
     if (cause.equals("failed")) {
-      return "node " + node + " failed and left the run";
+      return subject() + " failed and left the run";
     }
     if (!isLost()) {
-      return "node " + node + " " + cause + " gracefully";
+      return subject() + " " + cause + " gracefully";
     }
     List<String> times = new ArrayList<>();
     if (!Double.isNaN(detectionSeconds)) {
@@ -91,7 +105,7 @@ public record NodeDeparture(
     if (!Double.isNaN(decisionSeconds)) {
       times.add(String.format(Locale.ROOT, "removed after %.1f s more", decisionSeconds));
     }
-    return "node " + node + " was lost" + (isDated() ? ": " + String.join(", ", times) : "");
+    return subject() + " was lost" + (isDated() ? ": " + String.join(", ", times) : "");
   }
 
   private String origins() {

@@ -10,7 +10,7 @@ class NodeDepartureJsonTest {
   @Test
   void shouldOmitUnknownTimesAndReadThemBackAsNaN() {
     NodeDeparture unseen =
-        new NodeDeparture("a", "lost", 9, Double.NaN, Double.NaN, Double.NaN, 2, 1, 0, 1);
+        new NodeDeparture("a", "lost", 9, Double.NaN, Double.NaN, Double.NaN, 2, 1, 0, 1, "");
     RunSummary summary = SampleSummary.whole().toBuilder().departures(List.of(unseen)).build();
 
     JsonNode written = SummaryJson.tree(summary).get("departures").get(0);

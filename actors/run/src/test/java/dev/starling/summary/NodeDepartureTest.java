@@ -16,7 +16,7 @@ class NodeDepartureTest {
 
   @Test
   void shouldNotCountANodeThatLeftGracefullyOrHadNoLearners() {
-    NodeDeparture left = new NodeDeparture("a", "left", 5, 2, 1, 1, 1, 1, 0, 0);
+    NodeDeparture left = new NodeDeparture("a", "left", 5, 2, 1, 1, 1, 1, 0, 0, "");
 
     assertThat(UndetectedLoss.shareOf(List.of(left, silent(1, 4, 0)), ChurnPlan.NONE, 10)).isZero();
     assertThat(UndetectedLoss.shareOf(null, ChurnPlan.NONE, 10)).isZero();
@@ -30,6 +30,6 @@ class NodeDepartureTest {
 
   private static NodeDeparture silent(double from, double until, int learners) {
     return new NodeDeparture(
-        "a", "lost", until + 1, until - from, 1, Double.NaN, learners, 0, 0, 0);
+        "a", "lost", until + 1, until - from, 1, Double.NaN, learners, 0, 0, 0, "");
   }
 }

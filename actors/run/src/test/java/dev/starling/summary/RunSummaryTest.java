@@ -320,9 +320,9 @@ class RunSummaryTest {
         .resumed(new ResumeSummary(1, 12.5, 15, 1, 8))
         .departures(
             List.of(
-                new NodeDeparture("b", "lost", 9.0, 1.0, 3.0, 0.2, 8, 0, 7, 1),
+                new NodeDeparture("b", "lost", 9.0, 1.0, 3.0, 0.2, 8, 0, 7, 1, ""),
                 new NodeDeparture(
-                    "c", "left", 9.0, Double.NaN, Double.NaN, Double.NaN, 0, 0, 0, 0)))
+                    "c", "left", 9.0, Double.NaN, Double.NaN, Double.NaN, 0, 0, 0, 0, "")))
         .arrivals(List.of(new NodeArrival("d", 20.0, 1.5, 2, 14.5)))
         .returns(ReturnsSummary.of(List.of(SampleSummary.returned(3, 0.81)), 0, 1))
         .outages(List.of(new NodeOutages("c", 2, 3.4)))

@@ -70,7 +70,8 @@ public final class DepartureLog {
             displaced.cardinality(),
             0,
             0,
-            0);
+            0,
+            absence.stoppedBy());
     all.add(new Gone(gone, (BitSet) displaced.clone()));
     return Optional.of(gone);
   }
@@ -123,7 +124,8 @@ public final class DepartureLog {
               departure.learners(),
               departure.live() + 1,
               departure.fromCheckpoint() + (origin == ModelOrigin.CHECKPOINT ? 1 : 0),
-              departure.fromPush() + (origin == ModelOrigin.PUSH ? 1 : 0));
+              departure.fromPush() + (origin == ModelOrigin.PUSH ? 1 : 0),
+              departure.stoppedBy());
       return missing.isEmpty();
     }
   }

@@ -370,6 +370,8 @@ final class CoordinatorProtocol {
     for (ActorRef<ReporterMessage> reporter : reachable) {
       String address = NodeAddress.text(coordinator.addresses().of(reporter));
       if (List.of(address, coordinator.membership().nameOf(address)).contains(request.node())) {
+        reachable.forEach(
+            node -> node.tell(new ReporterMessage.NodeStopped(address, request.by())));
         reporter.tell(new ReporterMessage.Leave(false));
         if (lifecycle != null && !queue.first().orElseThrow().owner().equals(request.by())) {
           lifecycle.notice(

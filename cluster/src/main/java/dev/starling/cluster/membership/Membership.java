@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 
 /**
  * This node's record of when each cluster node became unreachable and when it was removed, so that
- * a run's next coordinator can report what happened to its predecessor. Written by one actor, read
- * by any thread.
+ * a run's next coordinator can report what happened to its predecessor. One actor writes these
+ * times; any thread may read them, and report what it has heard.
  */
 public final class Membership {
   /** The timestamp of an event that has not happened or was not observed here. */
@@ -51,6 +51,8 @@ public final class Membership {
 
   private final Map<String, NodeCapacity> capacities = new ConcurrentHashMap<>();
   private final Map<String, Long> lastHeardNsByNode = new ConcurrentHashMap<>();
+  private final Map<String, String> stoppers = new ConcurrentHashMap<>();
+  private final Set<String> failed = ConcurrentHashMap.newKeySet();
   private final Deque<HostPort> others = new ConcurrentLinkedDeque<>();
   private final Set<HostPort> heardOf = ConcurrentHashMap.newKeySet();
   private final AtomicReference<Map<String, Absence>> absences = new AtomicReference<>(Map.of());
@@ -67,9 +69,11 @@ public final class Membership {
    * @param removedNs when the cluster removed the node, or {@link #NEVER}
    * @param cause {@code left} for a graceful leave, {@code lost}, or {@code failed} if the node
    *     left because it could not do its part
+   * @param stoppedBy who has asked the node to leave; empty if nobody has
    */
-  public record Absence(long heardNs, long unreachableNs, long removedNs, String cause) {
-    public static final Absence UNSEEN = new Absence(NEVER, NEVER, NEVER, "lost");
+  public record Absence(
+      long heardNs, long unreachableNs, long removedNs, String cause, String stoppedBy) {
+    public static final Absence UNSEEN = new Absence(NEVER, NEVER, NEVER, "lost", "");
 
     /** Returns whether the node has left gracefully, or is about to. */
     public boolean isGraceful() {
@@ -90,12 +94,12 @@ public final class Membership {
 
     /** Returns a copy with another cause. */
     public Absence of(String other) {
-      return new Absence(heardNs, unreachableNs, removedNs, other);
+      return new Absence(heardNs, unreachableNs, removedNs, other, stoppedBy);
     }
 
     /** Returns a copy with another last-heard time, which may be {@link #NEVER}. */
     public Absence heardAt(long ns) {
-      return new Absence(ns, unreachableNs, removedNs, cause);
+      return new Absence(ns, unreachableNs, removedNs, cause, stoppedBy);
     }
   }
 
@@ -172,12 +176,28 @@ public final class Membership {
 
   /** Returns the absence record of a node, or {@link Absence#UNSEEN}. */
   public Absence absenceOf(String node) {
-    return absences.get().getOrDefault(node, Absence.UNSEEN);
+    Absence seen = absences.get().getOrDefault(node, Absence.UNSEEN);
+    return new Absence(
+        seen.heardNs(),
+        seen.unreachableNs(),
+        seen.removedNs(),
+        seen.isGraceful() && failed.contains(node) ? "failed" : seen.cause(),
+        stoppers.getOrDefault(node, ""));
   }
 
-  /** Returns whether a node is in the process of leaving gracefully. */
+  /** Records that a user has asked the node at an address to leave. */
+  public void hearOfStop(String node, String user) {
+    stoppers.put(node, user);
+  }
+
+  /** Records a fatal error of the node at an address, after which Akka still leaves in order. */
+  public void hearOfFailure(String node) {
+    failed.add(node);
+  }
+
+  /** Returns whether a node is in the process of leaving, gracefully or after a failure. */
   public boolean isLeaving(String node) {
-    Absence absence = absenceOf(node);
+    Absence absence = absences.get().getOrDefault(node, Absence.UNSEEN);
     return absence.isGraceful() && absence.removedNs() == NEVER;
   }
 
@@ -237,6 +257,7 @@ public final class Membership {
     noteName(event);
     log.info("node {} has joined the cluster", whois(node));
     forget(NodeAddress.text(node));
+    forgetReasons(NodeAddress.text(node));
     dropEarlierAddresses(NodeName.of(event.member()));
     if (!node.equals(self)) {
       HostPort other = HostPort.parse(NodeAddress.text(node), 0);
@@ -259,7 +280,7 @@ public final class Membership {
   /** Records the leave early, because the node's work stops before the cluster removes it. */
   private void onLeaving(ClusterEvent.MemberLeft event) {
     String name = NodeAddress.text(event.member().address());
-    put(name, new Absence(lastHeardNs(name), NEVER, NEVER, "left"));
+    put(name, new Absence(lastHeardNs(name), NEVER, NEVER, "left", ""));
   }
 
   private void onUnreachable(ClusterEvent.UnreachableMember event, Logger log) {
@@ -273,7 +294,7 @@ public final class Membership {
 
   /** Records that the node at an address has just become unreachable. Only for the one writer. */
   public void recordUnreachable(String node) {
-    put(node, new Absence(lastHeardNs(node), clock.nanoTime(), NEVER, "lost"));
+    put(node, new Absence(lastHeardNs(node), clock.nanoTime(), NEVER, "lost", ""));
   }
 
   private void onReachable(ClusterEvent.ReachableMember event, Logger log) {
@@ -297,7 +318,8 @@ public final class Membership {
     String cause = isGraceful ? "left" : "lost";
     put(
         node,
-        new Absence(lastHeardNs(node), absenceOf(node).unreachableNs(), clock.nanoTime(), cause));
+        new Absence(
+            lastHeardNs(node), absenceOf(node).unreachableNs(), clock.nanoTime(), cause, ""));
   }
 
   private long lastHeardNs(String node) {
@@ -313,9 +335,15 @@ public final class Membership {
       if (updated.remove(oldest).removedNs() != NEVER) {
         names.remove(oldest);
         capacities.remove(oldest);
+        forgetReasons(oldest);
       }
     }
     absences.set(Collections.unmodifiableMap(updated));
+  }
+
+  private void forgetReasons(String node) {
+    stoppers.remove(node);
+    failed.remove(node);
   }
 
   private void forget(String node) {

@@ -133,6 +133,15 @@ public interface ReporterMessage extends ControlMessage {
   record Leave(boolean withAll) implements ReporterMessage {}
 
   /**
+   * Says who has asked the node at an address to leave. Every node hears it, since any may be the
+   * coordinator when that node has gone.
+   */
+  record NodeStopped(String address, String user) implements ReporterMessage {}
+
+  /** Tells every node that the node at an address leaves because of a fatal error. */
+  record NodeFailed(String address) implements ReporterMessage {}
+
+  /**
    * Carries the own versions of a node's tracked learners to another reporter.
    *
    * @param gridElapsedNs the time since row 0 of the sender's grid, when the message was sent

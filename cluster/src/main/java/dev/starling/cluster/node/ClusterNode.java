@@ -3,7 +3,9 @@ package dev.starling.cluster.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.AskPattern;
+import akka.cluster.Member;
 import akka.cluster.typed.Cluster;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeAddress;
@@ -295,6 +297,9 @@ public final class ClusterNode implements AutoCloseable {
   public void close() {
     boolean isBroken = fault.get() != null;
     try {
+      if (isBroken) {
+        announceFailure();
+      }
       AkkaSettings.terminate(system, isBroken ? BROKEN_SECONDS : TERMINATION_SECONDS);
     } catch (NodeException slow) {
       // Actors on a dead lane cannot terminate.
@@ -303,6 +308,15 @@ public final class ClusterNode implements AutoCloseable {
       }
     } finally {
       CloseHelper.closeAll(lanes, transport);
+    }
+  }
+
+  /** Otherwise the others would take the shutdown of the actor system for a graceful leave. */
+  private void announceFailure() {
+    for (Member member : Cluster.get(system).state().getMembers()) {
+      Adapter.toClassic(system)
+          .actorSelection(member.address() + "/user/" + ReporterMessage.ACTOR)
+          .tell(new ReporterMessage.NodeFailed(address()), akka.actor.ActorRef.noSender());
     }
   }
 

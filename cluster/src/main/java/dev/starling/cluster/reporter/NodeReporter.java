@@ -70,6 +70,9 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
       case ReporterMessage.ReadStored read -> node.results().answer(read);
       case ReporterMessage.Release release -> node.results().release(release);
       case ReporterMessage.Leave leave -> onLeave(leave);
+      case ReporterMessage.NodeStopped stop ->
+          node.membership().hearOfStop(stop.address(), stop.user());
+      case ReporterMessage.NodeFailed failure -> node.membership().hearOfFailure(failure.address());
       default -> protocol.receive(message);
     }
     return this;

@@ -16,26 +16,26 @@ class DepartureLogTest {
     departures.add("a", absence("lost", 10, 16), DepartureLogTest::runSeconds, 22, learners(3, 5));
     assertThat(departures.onLive(3, ModelOrigin.CHECKPOINT, 23)).isEmpty();
     assertThat(departures.onLive(5, ModelOrigin.PUSH, 24.5))
-        .containsExactly(new NodeDeparture("a", "lost", 22, 6, 6, 2.5, 2, 2, 1, 1));
+        .containsExactly(new NodeDeparture("a", "lost", 22, 6, 6, 2.5, 2, 2, 1, 1, ""));
     assertThat(departures.onLive(5, ModelOrigin.PUSH, 30)).as("it has come back already").isEmpty();
   }
 
   @Test
   void shouldSayInALineEachThatANodeHasGoneAndThatItsLearnersAreBack() {
-    NodeDeparture gone = new NodeDeparture("a", "lost", 22, 6, 6.1, Double.NaN, 2, 0, 0, 0);
+    NodeDeparture gone = new NodeDeparture("a", "lost", 22, 6, 6.1, Double.NaN, 2, 0, 0, 0, "");
     assertThat(gone.goneText())
         .isEqualTo(
             "node a was lost: detected after 6.0 s, removed after 6.1 s more; 2 learners"
                 + " affected");
-    NodeDeparture back = new NodeDeparture("a", "lost", 22, 6, 6.1, 2.5, 2, 2, 1, 1);
+    NodeDeparture back = new NodeDeparture("a", "lost", 22, 6, 6.1, 2.5, 2, 2, 1, 1, "");
     assertThat(back.recoveryText())
         .isEqualTo(
             "the learners of node a recovered 2.5 s after it was removed"
                 + " (1 from checkpoints, 1 from pushes of peers)");
     NodeDeparture unseen =
-        new NodeDeparture("a", "lost", 22, Double.NaN, Double.NaN, Double.NaN, 1, 0, 0, 0);
+        new NodeDeparture("a", "lost", 22, Double.NaN, Double.NaN, Double.NaN, 1, 0, 0, 0, "");
     assertThat(unseen.goneText()).isEqualTo("node a was lost; 1 learner affected");
-    NodeDeparture unfit = new NodeDeparture("b", "failed", 22, 0, 0, Double.NaN, 0, 0, 0, 0);
+    NodeDeparture unfit = new NodeDeparture("b", "failed", 22, 0, 0, Double.NaN, 0, 0, 0, 0, "");
     assertThat(unfit.goneText()).isEqualTo("node b failed and left the run");
   }
 
@@ -59,7 +59,7 @@ class DepartureLogTest {
     MembershipLog after = new MembershipLog(before.list());
     assertThat(after.departures().onLive(7, ModelOrigin.PUSH, 24)).isEmpty();
     assertThat(after.departures().onLive(3, ModelOrigin.CHECKPOINT, 24.5))
-        .containsExactly(new NodeDeparture("a", "lost", 22, 6, 6, 2.5, 2, 2, 1, 1));
+        .containsExactly(new NodeDeparture("a", "lost", 22, 6, 6, 2.5, 2, 2, 1, 1, ""));
   }
 
   @Test
@@ -92,7 +92,8 @@ class DepartureLogTest {
         TimeUnit.SECONDS.toNanos(heardSeconds),
         TimeUnit.SECONDS.toNanos(unreachableSeconds),
         Membership.NEVER,
-        cause);
+        cause,
+        "");
   }
 
   private static BitSet learners(int... ids) {

@@ -12,19 +12,19 @@ class AbsenceTest {
 
   @Test
   void shouldBeMissedForAnHourAfterItWasGivenUp() {
-    Absence lost = new Absence(1, 2, GONE_NS, "lost");
+    Absence lost = new Absence(1, 2, GONE_NS, "lost", "");
     assertThat(lost.isMissedAt(GONE_NS + HOUR_NS - 1)).isTrue();
     assertThat(lost.isMissedAt(GONE_NS + HOUR_NS)).isFalse();
   }
 
   @Test
   void shouldBeMissedAsLongAsTheClusterWaitsForIt() {
-    Absence unreachable = new Absence(1, 2, Membership.NEVER, "lost");
+    Absence unreachable = new Absence(1, 2, Membership.NEVER, "lost", "");
     assertThat(unreachable.isMissedAt(10 * HOUR_NS)).isTrue();
   }
 
   @Test
   void shouldNotBeMissedWhenItLeftInGoodOrder() {
-    assertThat(new Absence(1, Membership.NEVER, GONE_NS, "left").isMissedAt(GONE_NS)).isFalse();
+    assertThat(new Absence(1, Membership.NEVER, GONE_NS, "left", "").isMissedAt(GONE_NS)).isFalse();
   }
 }

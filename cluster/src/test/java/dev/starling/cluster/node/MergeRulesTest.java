@@ -93,7 +93,7 @@ class MergeRulesTest {
         Double.NaN,
         List.of(),
         Stream.of(lost)
-            .map(name -> new NodeDeparture(name, "lost", 1, 1, 1, 1, 1, 1, 0, 1))
+            .map(name -> new NodeDeparture(name, "lost", 1, 1, 1, 1, 1, 1, 0, 1, ""))
             .toList(),
         List.of(),
         "",

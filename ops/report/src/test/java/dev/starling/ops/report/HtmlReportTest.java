@@ -195,7 +195,7 @@ class HtmlReportTest {
     ReportInput sample = SampleRun.input();
     RunSummary summary =
         sample.summary().toBuilder()
-            .departures(List.of(new NodeDeparture("b", "lost", 9.0, 6.1, 6.2, 1.3, 1, 1, 0, 1)))
+            .departures(List.of(new NodeDeparture("b", "lost", 9.0, 6.1, 6.2, 1.3, 1, 1, 0, 1, "")))
             .arrivals(List.of(new NodeArrival("d", 20.0, 1.5, 2, 14.5)))
             .returns(ReturnsSummary.of(List.of(SampleSummary.returned(3, 0.79)), 0, 0))
             .outages(List.of(new NodeOutages("c", 2, 3.4)))

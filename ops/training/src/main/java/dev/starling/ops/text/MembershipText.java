@@ -75,16 +75,19 @@ public final class MembershipText {
   private static void departure(NodeDeparture gone, FactList facts) {
     facts.topic("departed");
     switch (gone.cause()) {
-      case "failed" -> facts.add("node %s failed and left the run", gone.node());
+      case "failed" ->
+          facts.add(
+              "%s failed and left the run%s",
+              gone.subject(), gone.learners() == 0 ? "" : ": " + recovery(gone));
       case "lost" -> loss(gone, facts);
-      default -> facts.add("node %s %s gracefully", gone.node(), gone.cause());
+      default -> facts.add("%s %s gracefully", gone.subject(), gone.cause());
     }
   }
 
   private static void loss(NodeDeparture gone, FactList facts) {
     facts.add(
-        "node %s was lost: detected after %s s, removed after %s s more (at %s s), %s",
-        gone.node(),
+        "%s was lost: detected after %s s, removed after %s s more (at %s s), %s",
+        gone.subject(),
         seconds(gone.detectionSeconds()),
         seconds(gone.decisionSeconds()),
         seconds(gone.atSeconds()),

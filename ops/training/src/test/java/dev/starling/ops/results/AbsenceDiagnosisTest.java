@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 
 class AbsenceDiagnosisTest {
   private static final NodeDeparture LOST =
-      new NodeDeparture("n3", "lost", 5, 1, 1, Double.NaN, 1, 0, 0, 0);
+      new NodeDeparture("n3", "lost", 5, 1, 1, Double.NaN, 1, 0, 0, 0, "");
   private static final NodeDeparture REPLACED =
-      new NodeDeparture("n2", "lost", 2, 1, 1, 1, 1, 1, 0, 1);
+      new NodeDeparture("n2", "lost", 2, 1, 1, 1, 1, 1, 0, 1, "");
 
   @Test
   void shouldNameTheAbsentLearnersAndTheNodeWithTheirData() {
@@ -95,7 +95,8 @@ class AbsenceDiagnosisTest {
   }
 
   private static NodeDeparture lost(double atSeconds, double detectionSeconds) {
-    return new NodeDeparture("n4", "lost", atSeconds, detectionSeconds, 1, Double.NaN, 1, 0, 0, 0);
+    return new NodeDeparture(
+        "n4", "lost", atSeconds, detectionSeconds, 1, Double.NaN, 1, 0, 0, 0, "");
   }
 
   private static String what(int present, List<NodeDeparture> departures, String... keys) {

@@ -212,8 +212,22 @@ class SummaryTextTest {
   }
 
   @Test
+  void shouldSayWhoStoppedANodeAndWhatBecameOfTheLearnersOfOneThatFailed() {
+    double unknown = Double.NaN;
+    NodeDeparture stopped =
+        new NodeDeparture("a", "left", 5, unknown, unknown, unknown, 0, 0, 0, 0, "bob@x");
+    NodeDeparture broken =
+        new NodeDeparture("b", "failed", 6, unknown, unknown, 0.5, 2, 2, 0, 2, "");
+
+    assertThat(text(List.of(stopped, broken), List.of()))
+        .contains(
+            "node a was stopped by bob@x, and left gracefully",
+            "node b failed and left the run: its 2 learners recovered 0.5 s later");
+  }
+
+  @Test
   void shouldNotCountLearnersWhereNoneWereInvolved() {
-    NodeDeparture idle = new NodeDeparture("b", "lost", 6, 2, 1, Double.NaN, 0, 0, 0, 0);
+    NodeDeparture idle = new NodeDeparture("b", "lost", 6, 2, 1, Double.NaN, 0, 0, 0, 0, "");
 
     assertThat(
             text(List.of(left("a", 5), idle), List.of(new NodeArrival("a", 8, 1, 0, Double.NaN))))
@@ -260,7 +274,7 @@ class SummaryTextTest {
 
   private static NodeDeparture left(String node, double atSeconds) {
     return new NodeDeparture(
-        node, "left", atSeconds, Double.NaN, Double.NaN, Double.NaN, 0, 0, 0, 0);
+        node, "left", atSeconds, Double.NaN, Double.NaN, Double.NaN, 0, 0, 0, 0, "");
   }
 
   private static ReturnedLearner returned(int learner, double accuracyAfter) {

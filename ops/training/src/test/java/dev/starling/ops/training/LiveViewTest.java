@@ -49,7 +49,7 @@ class LiveViewTest {
     view.tell(
         new RunEvent.Departed(
             new NodeDeparture(
-                "a", "lost", Double.NaN, Double.NaN, Double.NaN, Double.NaN, 4, 0, 0, 0)));
+                "a", "lost", Double.NaN, Double.NaN, Double.NaN, Double.NaN, 4, 0, 0, 0, "")));
     assertThat(lines()).containsExactly("1:05  node a was lost; 4 learners affected");
   }
 
