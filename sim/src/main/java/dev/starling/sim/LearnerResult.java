@@ -25,7 +25,7 @@ public record LearnerResult(
     long fingerprint,
     double passDelay) {
   boolean hasDiverged() {
-    return state == LearnerState.QUARANTINED;
+    return state == LearnerState.QUARANTINED || validation.hasDiverged() || test.hasDiverged();
   }
 
   /** Returns whether the learner has a usable model. */

@@ -15,6 +15,7 @@ import dev.starling.run.LearnerHost;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
+import dev.starling.summary.RunEnd;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -111,18 +112,23 @@ final class Scoring {
       if (!isDiverged && learner.state() != LearnerState.AWAITING_MODEL) {
         evaluation = workspace.evaluate(models.of(learner), assembly.data().validation());
         disagreement.add(models.of(learner));
-        cluster.host(id).onEvaluated(evaluation.loss());
+        cluster.host(id).onEvaluated(evaluation);
       }
       scores.add(
           new LearnerScore(
-              id, learner.updatesMade(), evaluation.loss(), evaluation.accuracy(), isDiverged));
+              id,
+              learner.updatesMade(),
+              evaluation.loss(),
+              evaluation.accuracy(),
+              isDiverged || evaluation.hasDiverged()));
     }
     return new ScoredModels(scores, ConsensusMoments.of(disagreement.moments()));
   }
 
   /** Gives each stopped learner its best model back, if the run keeps them. */
-  void restoreBestModels() {
-    cluster.live().stream().forEach(id -> cluster.host(id).restoreBestModel());
+  void restoreBestModels(RunEnd end) {
+    cluster.live().stream()
+        .forEach(id -> cluster.host(id).restoreBestModel(end == RunEnd.ACCURACY));
   }
 
   private static int[] draw(int learners, int most, long seed) {

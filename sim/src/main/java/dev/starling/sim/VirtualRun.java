@@ -139,7 +139,7 @@ public final class VirtualRun {
       }
     }
     cluster.stop();
-    scoring.restoreBestModels();
+    scoring.restoreBestModels(exit);
     return outcome(exit);
   }
 

@@ -164,6 +164,19 @@ class ValidatedRunTest {
   }
 
   @Test
+  void shouldPreferTheModelThatMetTheTargetToThatOfTheLowestLoss() {
+    String keys =
+        "run.until=accuracy:0.6 run.updates=100000 measuring.evaluation=2s run.keep-best=";
+    VirtualOutcome overfitted = simulate(keys + "on");
+
+    assertThat(overfitted.measured().end()).isEqualTo(RunEnd.ACCURACY);
+    assertThat(overfitted.measured().test())
+        .extracting(LearnerScore::loss)
+        .isEqualTo(
+            simulate(keys + "off").measured().test().stream().map(LearnerScore::loss).toList());
+  }
+
+  @Test
   void shouldWarmUpAndDecayBeforeTheCap() {
     StepSchedule schedule =
         config("steps.schedule=plateau run.updates=1000 steps.size=1")

@@ -8,4 +8,9 @@ package dev.starling.model;
  * @param accuracy fraction of correctly classified samples, in [0, 1]; NaN for regression
  * @param samples number of samples evaluated
  */
-public record Evaluation(double loss, double accuracy, int samples) {}
+public record Evaluation(double loss, double accuracy, int samples) {
+  /** Returns whether the model has predicted NaN or an infinity, as even a finite θ can. */
+  public boolean hasDiverged() {
+    return samples > 0 && !Double.isFinite(loss);
+  }
+}

@@ -64,7 +64,7 @@ final class StandaloneHost implements LearnerEffects {
           afterUpdate.run();
         }
       }
-      host.restoreBestModel();
+      host.restoreBestModel(false);
     } catch (RuntimeException fault) {
       host.close();
       throw fault;

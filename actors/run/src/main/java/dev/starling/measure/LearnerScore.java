@@ -1,5 +1,6 @@
 package dev.starling.measure;
 
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,8 @@ import java.util.Optional;
  * @param updates updates made before the evaluation
  * @param loss mean loss
  * @param accuracy share of the samples classified correctly; NaN for regression
- * @param quarantined whether the learner has diverged, which makes the scores meaningless
+ * @param quarantined whether the learner has diverged, in its parameters or its predictions, which
+ *     makes the scores meaningless
  * @param passDelay by how many updates its parameters had moved on when a gradient came, in the
  *     mean; NaN where it holds a whole model
  * @param best the learner's best model so far; absent without {@code run.keep-best}
@@ -29,6 +31,26 @@ public record LearnerScore(
     return scores.stream()
         .filter(score -> !score.quarantined && score.best.isPresent())
         .min(Comparator.comparingDouble(score -> score.best.loss()));
+  }
+
+  /** Returns the scores, with each learner marked as diverged that is so on another set of rows. */
+  public static List<LearnerScore> withDivergenceOf(
+      List<LearnerScore> others, List<LearnerScore> scores) {
+    BitSet diverged = new BitSet();
+    others.stream().filter(LearnerScore::quarantined).forEach(each -> diverged.set(each.learner));
+    return scores.stream()
+        .map(each ->
+            diverged.get(each.learner)
+                ? new LearnerScore(
+                    each.learner,
+                    each.updates,
+                    each.loss,
+                    each.accuracy,
+                    true,
+                    each.passDelay,
+                    each.best)
+                : each)
+        .toList();
   }
 
   /** Creates the score of a learner that keeps no best model. */

@@ -9,6 +9,7 @@ import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.ValidationPoint;
+import dev.starling.model.Evaluation;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import java.util.BitSet;
@@ -141,9 +142,9 @@ public final class LearnerHost implements AutoCloseable {
     return validation.lossOf(learner);
   }
 
-  /** Takes the loss of a periodic evaluation, by which early stopping alone selects the model. */
-  public void onEvaluated(double loss) {
-    validation.onEvaluated(learner, loss);
+  /** Takes a periodic evaluation, by which early stopping alone selects the model. */
+  public void onEvaluated(Evaluation evaluation) {
+    validation.onEvaluated(learner, evaluation);
   }
 
   /** Returns the validation of the best model; absent without {@code run.keep-best}. */
@@ -209,9 +210,13 @@ public final class LearnerHost implements AutoCloseable {
     ended.onEnd(learner);
   }
 
-  /** Lets the last model of a stopped learner compete, and then replaces it with the best one. */
-  public void restoreBestModel() {
-    validation.end(learner);
+  /**
+   * Lets the last model of a stopped learner compete, and then replaces it with the best one.
+   *
+   * @param hasMetTarget whether {@code run.until} has ended the run, and so selects the model
+   */
+  public void restoreBestModel(boolean hasMetTarget) {
+    validation.end(learner, hasMetTarget);
   }
 
   /** Frees the copy of the model that a validation in progress holds. */

@@ -5,6 +5,7 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.ValidationPoint;
+import dev.starling.model.Evaluation;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import java.util.ArrayList;
@@ -24,6 +25,10 @@ final class LearnerValidation implements AutoCloseable {
   private final ValidationSpacing spacing;
   private final PlateauRule plateau;
   private final BestModel best = new BestModel();
+
+  /** The latest evaluated model that has met {@code run.until}. Checkpoints leave it out. */
+  private final BestModel onTarget = new BestModel();
+
   private final List<ValidationPoint> curve = new ArrayList<>();
 
   /** The learner's own steps when the latest validation began. */
@@ -86,17 +91,34 @@ final class LearnerValidation implements AutoCloseable {
     }
   }
 
-  /** Takes the loss of a periodic evaluation, by which early stopping alone selects the model. */
-  void onEvaluated(Learner learner, double loss) {
+  /** Takes a periodic evaluation, by which early stopping alone selects the model. */
+  void onEvaluated(Learner learner, Evaluation evaluation) {
+    ValidationPoint point = new ValidationPoint(updatesOf(learner), evaluation.loss());
     if (BestModel.isKeptIn(run) && !run.limits().keepsBest()) {
-      best.offer(new ValidationPoint(updatesOf(learner), loss), learner.model());
+      best.offer(point, learner.model());
+    }
+    double target = run.limits().untilAccuracy();
+    if (target > 0 && evaluation.accuracy() >= target) {
+      onTarget.replace(point, learner.model());
     }
   }
 
-  /** Lets the last model of a stopped learner compete, and then replaces it with the best one. */
-  void end(Learner learner) {
+  /**
+   * Lets the last model of a stopped learner compete, and then replaces it with the best one.
+   *
+   * @param hasMetTarget whether {@code run.until} has ended the run. Learners train on until they
+   *     hear of that, so each returns to its latest model that met the target.
+   */
+  void end(Learner learner, boolean hasMetTarget) {
     if (pass != null) {
       completePass();
+    }
+    if (hasMetTarget && onTarget.point().isPresent()) {
+      onTarget.copyTo(learner.model());
+      if (run.limits().keepsBest()) {
+        best.replace(validateWhole(learner, onTarget.point().updates()), learner.model());
+      }
+      return;
     }
     if (run.limits().keepsBest()) {
       ValidationPoint last = validateWhole(learner, updatesOf(learner));

@@ -6,7 +6,7 @@ import java.util.List;
  * The models that diverged during a run.
  *
  * @param learners learners whose final model had diverged
- * @param times divergences, including those repaired by a pushed model
+ * @param times divergences during training, including those repaired by a pushed model
  * @param which the first {@value #LISTED_MAX} of those learners, by ascending id; null if unknown
  */
 public record DivergenceSummary(int learners, long times, List<Diverged> which) {

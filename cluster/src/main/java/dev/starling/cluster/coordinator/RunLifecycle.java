@@ -642,7 +642,8 @@ final class RunLifecycle {
         deadline.restart();
       }
       int taken = scores.values().stream().mapToInt(Integer::intValue).sum();
-      double perLearner = SCORES_PER_LEARNER + (BestModel.isKeptIn(run.description()) ? 1 : 0);
+      boolean restores = BestModel.isKeptIn(run.description()) || run.reason() == RunEnd.ACCURACY;
+      double perLearner = SCORES_PER_LEARNER + (restores ? 1 : 0);
       run.tell(new RunEvent.Scoring(Math.min(1, taken / (perLearner * run.size()))));
     }
   }

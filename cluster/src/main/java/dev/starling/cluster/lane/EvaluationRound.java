@@ -74,10 +74,11 @@ final class EvaluationRound implements Runnable {
     boolean hasModel = !slot.isAwaitingModel();
     Evaluation evaluation =
         hasModel ? run.evaluate(learner, part) : new Evaluation(Double.NaN, Double.NaN, 0);
-    if (hasModel && !slot.isQuarantined()) {
+    boolean hasDiverged = slot.isQuarantined() || evaluation.hasDiverged();
+    if (hasModel && !hasDiverged) {
       consensus.add(learner.id(), learner.model());
       if (run.selectsModelsOn(part)) {
-        slot.host().onEvaluated(evaluation.loss());
+        slot.host().onEvaluated(evaluation);
       }
     }
     scores.add(
@@ -86,7 +87,7 @@ final class EvaluationRound implements Runnable {
             learner.updatesMade(),
             evaluation.loss(),
             evaluation.accuracy(),
-            slot.isQuarantined(),
+            hasDiverged,
             StageProtocol.passesOf(learner).map(MicroBatchScheduler::meanDelay).orElse(Double.NaN),
             slot.host().best()));
   }

@@ -322,7 +322,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   }
 
   /** Gives each learner its best model back after the clocks have stopped, one per duty cycle. */
-  public CompletionStage<Boolean> restoreBestModels(Runnable onRestored) {
+  public CompletionStage<Boolean> restoreBestModels(boolean hasMetTarget, Runnable onRestored) {
     return ask(() -> run == null ? List.<LearnerSlot>of() : List.copyOf(run.learnerSlots().taken()))
         .thenCompose(slots -> {
           CompletionStage<Boolean> all = CompletableFuture.completedFuture(true);
@@ -330,7 +330,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
             all =
                 all.thenCompose(done ->
                     ask(() -> {
-                      slot.restoreBestModel();
+                      slot.restoreBestModel(hasMetTarget);
                       onRestored.run();
                       return true;
                     }));

@@ -207,11 +207,11 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   }
 
   /** Gives the stopped learner its best model back. */
-  void restoreBestModel() {
+  void restoreBestModel(boolean hasMetTarget) {
     if (learner.state() == LearnerState.STOPPED) {
       // The recording ends with the model that its inputs lead to.
       host.endLog();
-      host.restoreBestModel();
+      host.restoreBestModel(hasMetTarget);
     }
   }
 

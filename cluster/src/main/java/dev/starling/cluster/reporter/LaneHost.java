@@ -357,7 +357,8 @@ final class LaneHost implements RunHost {
   }
 
   @Override
-  public void stop(boolean isUnfinished, Consumer<CoordinatorMessage.NodeEnded> done) {
+  public void stop(
+      boolean isUnfinished, boolean hasMetTarget, Consumer<CoordinatorMessage.NodeEnded> done) {
     loading.cancel();
     connections++;
     tasks.cancelTimed();
@@ -370,6 +371,7 @@ final class LaneHost implements RunHost {
               run,
               accumulator,
               readiness.memory(),
+              hasMetTarget,
               listener::report,
               result -> {
                 ended = RunPart.of(run.description());

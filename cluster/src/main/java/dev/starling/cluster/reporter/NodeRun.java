@@ -10,6 +10,7 @@ import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.run.AnnealVote;
 import dev.starling.run.RunDescription;
+import dev.starling.summary.RunEnd;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -44,6 +45,7 @@ final class NodeRun implements RunHost.Listener {
   private boolean hasBegun;
   private long startNs;
   private boolean hasStopped;
+  private boolean hasMetTarget;
   private CoordinatorMessage.NodeEnded end;
 
   NodeRun(RunDescription description, NodeProtocol protocol, RunHost host, NanoClock clock) {
@@ -75,6 +77,7 @@ final class NodeRun implements RunHost.Listener {
       return;
     }
     plan = next;
+    hasMetTarget = backup.ending() && backup.end() == RunEnd.ACCURACY;
     if (backup.anneal().isPresent()) {
       host.anneal(backup.anneal());
     }
@@ -138,6 +141,7 @@ final class NodeRun implements RunHost.Listener {
       learners.cancelMoves();
       host.stop(
           hasBegun && learners.hasUnfinished(BitSet.valueOf(plan.live())),
+          hasMetTarget,
           ended -> {
             end = ended;
             report(ended);

@@ -70,8 +70,10 @@ public interface RunHost {
    * Cancels any loading. If the clocks are running, stops them and evaluates the models.
    *
    * @param isUnfinished whether to write checkpoints, so that the run can be resumed
+   * @param hasMetTarget whether {@code run.until} has ended the run
    */
-  void stop(boolean isUnfinished, Consumer<CoordinatorMessage.NodeEnded> done);
+  void stop(
+      boolean isUnfinished, boolean hasMetTarget, Consumer<CoordinatorMessage.NodeEnded> done);
 
   /** Discards what it has of the runs that have left the queue without an outcome. */
   void retain(List<RunPart> queue);

@@ -4,6 +4,7 @@ import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.LaneSnapshot;
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.measure.LearnerScore;
 import dev.starling.measure.NodeMemory;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.ScoredModels;
@@ -34,6 +35,7 @@ final class RunShutdown {
   private final NodeMemory memoryBefore;
   private final AtomicInteger scores = new AtomicInteger();
   private final long stopNs;
+  private final boolean hasMetTarget;
   private final Consumer<CoordinatorMessage> coordinator;
   private final Consumer<CoordinatorMessage.NodeEnded> next;
 
@@ -41,6 +43,7 @@ final class RunShutdown {
    * Creates the shutdown.
    *
    * @param memoryBefore the node's memory use before it had learners
+   * @param hasMetTarget whether {@code run.until} has ended the run
    * @param coordinator receives the progress of the evaluation
    * @param next receives the result, on the reporter's thread
    */
@@ -51,6 +54,7 @@ final class RunShutdown {
       PreparedRun run,
       NodeAccumulator accumulator,
       NodeMemory memoryBefore,
+      boolean hasMetTarget,
       Consumer<CoordinatorMessage> coordinator,
       Consumer<CoordinatorMessage.NodeEnded> next) {
     this.node = node;
@@ -59,6 +63,7 @@ final class RunShutdown {
     this.run = run;
     this.accumulator = accumulator;
     this.memoryBefore = memoryBefore;
+    this.hasMetTarget = hasMetTarget;
     this.coordinator = coordinator;
     this.next = next;
     stopNs = node.clock().nanoTime();
@@ -106,10 +111,11 @@ final class RunShutdown {
 
   /** Lets the last models compete too, then restores the best. Checkpoints keep the last ones. */
   private CompletionStage<List<Boolean>> restoreBestModels() {
-    return BestModel.isKeptIn(run.description())
+    return hasMetTarget || BestModel.isKeptIn(run.description())
         ? node.score(run.assembly().curvePart(), () -> {})
-            .thenCompose(
-                scored -> node.onEachLane(lane -> lane.restoreBestModels(scores::incrementAndGet)))
+            .thenCompose(scored ->
+                node.onEachLane(
+                    lane -> lane.restoreBestModels(hasMetTarget, scores::incrementAndGet)))
         : CompletableFuture.completedFuture(List.of());
   }
 
@@ -133,7 +139,11 @@ final class RunShutdown {
         validation.thenCombine(
             test,
             (v, t) ->
-                new CoordinatorMessage.NodeEnded(report, v.scores(), t.scores(), v.consensus())),
+                new CoordinatorMessage.NodeEnded(
+                    report,
+                    LearnerScore.withDivergenceOf(t.scores(), v.scores()),
+                    LearnerScore.withDivergenceOf(v.scores(), t.scores()),
+                    v.consensus())),
         ended -> {
           tasks.cancelTimed();
           next.accept(ended);

@@ -333,7 +333,8 @@ final class VirtualNode implements RunHost {
   }
 
   @Override
-  public void stop(boolean isUnfinished, Consumer<CoordinatorMessage.NodeEnded> done) {
+  public void stop(
+      boolean isUnfinished, boolean hasMetTarget, Consumer<CoordinatorMessage.NodeEnded> done) {
     hasStopped = true;
     if (isRunning) {
       isRunning = false;

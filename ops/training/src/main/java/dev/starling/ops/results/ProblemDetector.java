@@ -244,6 +244,10 @@ public final class ProblemDetector {
     String share = count(diverged.learners()) + " of " + count(run.learners());
     return new Diagnosis("learners with diverged models: " + share + which)
         .when(isAttacked(), ProblemDetector::attack)
+        .when(
+            diverged.times() == 0,
+            "training stayed finite, but the final models predict NaN or infinity",
+            "check the model in evaluation mode, and the held-out rows for extreme values")
         .otherwise(rate() + " is too high for this data", smallerSteps());
   }
 

@@ -226,8 +226,10 @@ public final class SummaryText {
   private void divergence(DivergenceSummary divergence) {
     String diverged = NumberFormats.learners(divergence.learners());
     facts.add(
-        "%s of %,d at the end, %s in total",
-        diverged, summary.run().learners(), times(divergence.times()));
+        "%s of %,d at the end, %s",
+        diverged,
+        summary.run().learners(),
+        divergence.times() == 0 ? "in evaluation" : times(divergence.times()) + " in total");
   }
 
   private void checkpoints(CheckpointSummary checkpoints) {

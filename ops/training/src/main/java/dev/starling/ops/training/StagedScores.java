@@ -85,7 +85,7 @@ record StagedScores(RunAssembly assembly, RunDirectory directory) {
               score.updates(),
               copy.loss(),
               copy.accuracy(),
-              score.quarantined(),
+              score.quarantined() || copy.hasDiverged(),
               score.passDelay());
         })
         .toList();
