@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** {@link Old} and {@link New} stand for the classes of two builds. */
-@SuppressWarnings("ArrayRecordComponent") // Compared recursively.
+@SuppressWarnings("SameNameButDifferent") // Types are matched by name.
 class StoredMessageReaderTest {
   private static final Map<String, List<String>> OLD_POSITIONS =
       Map.of("StoredMessageReaderTest$Old$Run.counts", List.of("SENT", "MIXED"));

@@ -116,7 +116,7 @@ public final class BenchRun {
       return true;
     } catch (RuntimeException | LinkageError | InternalError cannotDraw) {
       out.println(
-          "no %s, because this Java cannot draw (%s): install fontconfig and a font"
+          "no %s, because this Java cannot draw (%s): install fontconfig, HarfBuzz and a font"
               .formatted(PLOT, cannotDraw));
       return false;
     }

@@ -162,7 +162,7 @@ public final class CompareCommand extends BaseCommand implements Runnable {
       console.note(
           "no plot was written, because this Java cannot render graphics ("
               + cannotDraw
-              + "): install fontconfig and a font");
+              + "): install fontconfig, HarfBuzz and a font");
       return;
     }
     if (plot.isPresent()) {

@@ -117,7 +117,7 @@ public final class ResultFiles {
       people.println(
           "starling: no plots and no report.html, because this Java cannot draw ("
               + (cannotDraw instanceof CompletionException ? cannotDraw.getCause() : cannotDraw)
-              + "): install fontconfig and a font");
+              + "): install fontconfig, HarfBuzz and a font");
     }
   }
 
