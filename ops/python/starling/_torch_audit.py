@@ -9,7 +9,8 @@ from torch import Tensor, nn
 
 from ._log import LOG, listed
 from ._optimizers import parameters_of
-from ._torch_selection import Selection, entries, named_modules
+from ._torch_selection import Selection
+from ._torch_tensors import entries, named_modules
 
 # A parameter, such as a rarely chosen expert, may go without a gradient for a while.
 UNUSED_AFTER_STEPS = 256

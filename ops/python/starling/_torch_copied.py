@@ -7,7 +7,8 @@ from typing import Any
 import torch
 from torch import Tensor
 
-from ._torch_selection import Entry, type_name
+from ._torch_selection import type_name
+from ._torch_tensors import Entry
 
 PIECES = 1 << 16
 FLAG_BYTES = 4

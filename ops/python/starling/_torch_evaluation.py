@@ -9,7 +9,7 @@ import torch
 from torch import Tensor
 
 from ._optimizers import optimizers_and_wrappers, parameters_of, wrapped
-from ._torch_selection import Entry
+from ._torch_tensors import Entry
 from ._torch_state_copies import ROUNDING, StateCopies
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Sequence
 
 from ._origin import LoadSigns
-from ._torch_selection import Entry
+from ._torch_tensors import Entry
 
 
 def load_signs(trained: Sequence[Entry]) -> LoadSigns:

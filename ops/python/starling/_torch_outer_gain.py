@@ -24,7 +24,7 @@ from torch import Tensor
 from ._log import LOG, listed
 from ._outer_gain import gain
 from ._parameters import Parameters, overlapping
-from ._torch_selection import Entry
+from ._torch_tensors import Entry
 
 HORIZON_STEPS = 256
 CHUNK_VALUES = 1 << 20

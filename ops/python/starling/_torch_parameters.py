@@ -13,7 +13,8 @@ from ._sample import Sample
 from ._torch_copied import CopiedTensor
 from ._torch_pending import PendingMoves
 from ._torch_sample import TorchSample
-from ._torch_selection import Entry, Selection, describe, digest
+from ._torch_selection import Selection, describe, digest
+from ._torch_tensors import Entry
 from ._torch_state_copies import StateCopies
 from ._torch_vector import TorchVector
 

@@ -11,7 +11,7 @@ from torch import Tensor
 
 from ._divergence import MOMENTS
 from ._log import LOG
-from ._torch_selection import Entry
+from ._torch_tensors import Entry
 from ._torch_vector import TorchVector
 from ._torch_wrappers import plain
 

@@ -9,7 +9,8 @@ from torch import Tensor
 
 from ._parameters import boxes, overlapping
 from ._torch_rounding import DROPPED_BITS, StochasticAdder
-from ._torch_selection import Entry, dense_strides
+from ._torch_selection import dense_strides
+from ._torch_tensors import Entry
 
 MAX_PLANS = 256
 

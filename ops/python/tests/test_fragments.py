@@ -11,7 +11,7 @@ from torch import nn
 
 from starling import StarlingError
 from starling import _shared_file as header
-from starling._torch_selection import Entry
+from starling._torch_tensors import Entry
 from starling._torch_vector import TorchVector
 
 SEED = 49
