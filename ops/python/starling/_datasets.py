@@ -128,7 +128,8 @@ def _scan(dataset: Any, argument: str, is_labelled: bool, is_random: bool) -> Sa
     """Reads all samples. Seeding for each is slow, so a first try does without, and returns None if it needed to."""
     # Reading may change a Dataset that has a cache or a generator, and so its file. The copy shares the arrays.
     buffers: list[pickle.PickleBuffer] = []
-    copy = pickle.loads(dumps(dataset, argument, buffers.append), buffers=buffers)
+    pickled = dumps(dataset, argument, buffers.append)
+    copy = pickle.loads(pickled, buffers=buffers)
 
     def sample_at(index: int) -> Any:
         if is_random:
@@ -156,11 +157,19 @@ def _scan(dataset: Any, argument: str, is_labelled: bool, is_random: bool) -> Sa
         first_values.append(values[0] if features and values.dtype.kind in "biuf" else 0)
     if not is_labelled:
         return Samples(argument, dataset, None, _finite(first_values, argument), features, True, ())
-    # A Dataset with a generator of its own gives other samples now.
-    is_repeatable = all(abs(checksum(sample_at(index)) - checksums[index]) <= CHECKSUM_TOLERANCE
-                        for index in range(0, len(dataset), -(-len(dataset) // REREAD_SAMPLES)))
+
+    def repeats(indices: range) -> bool:
+        return all(abs(checksum(sample_at(index)) - checksums[index]) <= CHECKSUM_TOLERANCE for index in indices)
+
+    # A Dataset with a generator of its own gives other samples now. If a new copy does too, its checksums would only
+    # give the same data another name each time.
+    is_repeatable = repeats(range(0, len(dataset), -(-len(dataset) // REREAD_SAMPLES)))
+    if not is_repeatable:
+        copy = pickle.loads(pickled, buffers=buffers)
+    has_checksums = is_repeatable or repeats(range(min(len(dataset), REREAD_SAMPLES)))
     return Samples(argument, dataset, _labels(labels, argument), _finite(first_values, argument), features, True,
-                   _numpy(sample[-1], argument).shape, sys.modules["numpy"].array(checksums), is_random, is_repeatable)
+                   _numpy(sample[-1], argument).shape, sys.modules["numpy"].array(checksums) if has_checksums else None,
+                   is_random, is_repeatable)
 
 
 def _is_tensor(value: Any) -> bool:
@@ -221,7 +230,7 @@ def store_dataset(sets: Mapping[str, Samples], coding: LabelCoding, folder: Path
         raise ValueError(f"'{argument}' and its held-out sets have {rows:,} samples, but the limit is {MAX_SAMPLES:,}")
     sizes = {"validation": 0, "test": 0, **{name: len(each) for name, each in sets.items()}}
     train = sets["train"]
-    is_augmented = train.checksums is not None and (train.is_random or not train.is_repeatable)
+    is_augmented = train.is_dataset and train.labels is not None and (train.is_random or not train.is_repeatable)
     augmented = {"augmented": True} if is_augmented else {}
     header = json.dumps({**sizes, "classes": list(map(str, coding.classes)), **augmented}).encode()
     blocks = [b"SDF1", struct.pack(">I", len(header)), header]

@@ -2,12 +2,8 @@
 from __future__ import annotations
 
 import copy
-import json
 import sys
-from pathlib import Path
 from typing import Any, Iterator, Mapping
-
-FILE = "class_to_idx.json"
 
 
 def class_indices(dataset: Any) -> dict[str, int]:
@@ -33,16 +29,6 @@ def relabelled(dataset: Any, indices: Mapping[str, int], argument: str) -> Any:
     else:
         changed.target_transform = {index: indices[name] for name, index in dataset.class_to_idx.items()}.get
     return changed
-
-
-def save(indices: Mapping[str, int], directory: Path) -> None:
-    if indices:
-        (directory / FILE).write_text(json.dumps(indices, indent=2) + "\n", encoding="utf-8")
-
-
-def load(directory: Path) -> dict[str, int]:
-    file = directory / FILE
-    return json.loads(file.read_text(encoding="utf-8")) if file.is_file() else {}
 
 
 def _folders(dataset: Any) -> Iterator[Any]:

@@ -28,6 +28,11 @@ class LabelCoding(NamedTuple):
         """Whether the worker needs more than the class indices."""
         return self.ignored is not None or self.loss_type is not None
 
+    def saved(self) -> dict[str, Any]:
+        """Returns what later calls without the loss need to read labels in the same way."""
+        return ({} if self.ignored is None else {"ignored": self.ignored}) | (
+            {"has_soft_labels": True} if self.has_soft_labels else {})
+
     def targets(self, labels: Any) -> Any:
         """Returns the numbers, or the class indices with -1 for the ignored label."""
         numpy = sys.modules["numpy"]
@@ -57,12 +62,14 @@ def task_of(labels: Mapping[str, Any], task: Any, allows_fractions: bool = False
     return task
 
 
-def coding_of(labels: Mapping[str, Any], label_shape: tuple[int, ...], task: Any, loss: Any) -> LabelCoding:
+def coding_of(labels: Mapping[str, Any], label_shape: tuple[int, ...], task: Any, loss: Any,
+              saved: Mapping[str, Any]) -> LabelCoding:
     """Returns the coding for a PyTorch model.
 
     Args:
         labels: as for `task_of`.
         loss: the user's object, the name of a function in a file, or None.
+        saved: `ignored` and `has_soft_labels` of the run that trained the model, if there is one.
     """
     numpy, argument = sys.modules["numpy"], next(iter(labels))
     if task == "regression" or any(each.dtype.kind == "U" for each in labels.values()):
@@ -77,7 +84,8 @@ def coding_of(labels: Mapping[str, Any], label_shape: tuple[int, ...], task: Any
         some = values[numpy.linspace(0, len(values) - 1, TRACED_LABELS).astype(int)]
         use = label_use(loss, some.astype(float if values.dtype.kind == "f" else int).reshape(-1, *label_shape))
     has_fractions = values.dtype.kind == "f" and bool((values % 1).any())
-    is_soft = has_fractions and bool(use and use.takes_probabilities) and 0 <= values[0] and values[-1] <= 1
+    is_soft = has_fractions and 0 <= values[0] and values[-1] <= 1 and bool(
+        use.takes_probabilities if use else saved.get("has_soft_labels"))
     if use and (is_soft or not has_fractions and (use.takes_indices or use.is_binary and len(values) <= 2)):
         task = task or "classification"
     if task_of(labels, task, is_soft) == "regression":
@@ -86,18 +94,17 @@ def coding_of(labels: Mapping[str, Any], label_shape: tuple[int, ...], task: Any
         return LabelCoding([False, True])
     if is_soft:
         return LabelCoding([0, 1], has_soft_labels=True, loss_type="float32")
-    classes, ignored = list(map(int, values)), use.ignored if use else DEFAULT_IGNORED
+    classes, ignored = list(map(int, values)), use.ignored if use else saved.get("ignored", DEFAULT_IGNORED)
     rest = [each for each in classes if each != ignored]
     if not rest:
         raise ValueError(f"all labels of '{argument}' are {ignored}, which the loss ignores")
     is_ignored = len(rest) < len(classes) and rest[0] >= 0
-    # An integer from 0 is the index of its output. PyTorch's losses take no others as indices or as probabilities.
+    # An integer from 0 is the index of its output.
     are_indices = is_ignored or classes[0] >= 0
-    needs_indices = are_indices or bool(use and (use.takes_indices or use.takes_probabilities))
     loss_type = None
-    if use and use.is_binary and values.dtype.kind == "f" and (are_indices or not use.takes_probabilities):
+    if use and use.is_binary and values.dtype.kind == "f":
         loss_type = "float32"
-    elif loss is not None and (is_ignored or not needs_indices):
+    elif loss is not None and (is_ignored or not are_indices):
         loss_type = "int64"
     classes = _limited(range(max(2, (rest if is_ignored else classes)[-1] + 1)) if are_indices else classes, argument)
     return LabelCoding(classes, ignored if is_ignored else None, loss_type=loss_type)

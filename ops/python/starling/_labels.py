@@ -7,7 +7,7 @@ import io
 import json
 import unicodedata
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Sequence
+from typing import TYPE_CHECKING, Any, Mapping, Sequence
 
 from ._frames import as_timestamps, is_frame, require, writable
 
@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from pandas import DataFrame, Series
 
 FILE = "labels.parquet"
+CODING_FILE = "label-coding.json"
 
 
 def save_labels(data: Any, directory: Path) -> None:
@@ -38,6 +39,16 @@ def save_classes(classes: Sequence[Any], directory: Path) -> None:
     """Saves the labels of arrays or a Dataset, if the packages of `predict` are installed."""
     if all(map(importlib.util.find_spec, ("pandas", "pyarrow"))):
         save_labels(require("pandas", "predict").DataFrame({"": classes}), directory)
+
+
+def save_coding(coding: Mapping[str, Any], directory: Path) -> None:
+    if coding:
+        (directory / CODING_FILE).write_text(json.dumps(coding, indent=2) + "\n", encoding="utf-8")
+
+
+def load_coding(directory: Path) -> dict[str, Any]:
+    file = directory / CODING_FILE
+    return json.loads(file.read_text(encoding="utf-8")) if file.is_file() else {}
 
 
 def _read_target(directory: Path, name: str) -> DataFrame | None:

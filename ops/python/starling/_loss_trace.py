@@ -37,6 +37,30 @@ class _Found(BaseException):
     """Ends the call, whose made-up output may not fit the loss."""
 
 
+class _AnyOutput:
+    """Stands for a dict or an object of outputs."""
+
+    def __init__(self, scores: torch.Tensor) -> None:
+        self._scores = scores
+
+    def __getitem__(self, key: Any) -> torch.Tensor:
+        if not isinstance(key, str):
+            raise KeyError(key)
+        return self._scores
+
+    def __getattr__(self, name: str) -> torch.Tensor:
+        return self._scores
+
+
+class _AnyModule(torch.nn.Linear):
+    """Stands for the module of a loss that reads some of its layers."""
+
+    def __getattr__(self, name: str) -> Any:
+        if name.startswith("_") or name in ("weight", "bias"):
+            return super().__getattr__(name)
+        return self
+
+
 def label_use(loss: Any, labels: Any) -> LabelUse:
     """Calls a copy of the loss on some labels, in the shape of a batch. A loss that fails tells nothing."""
     given = torch.as_tensor(labels)
@@ -49,17 +73,24 @@ def label_use(loss: Any, labels: Any) -> LabelUse:
             if function not in (*_OF_INDICES, *_OF_PROBABILITIES, functional.soft_margin_loss):
                 return function(*args, **(kwargs or {}))
             arguments = inspect.signature(function).bind(*args, **(kwargs or {})).arguments
-            is_same = torch.equal(arguments["target"].flatten().cpu().float(), given.flatten().float())
+            passed, all_labels = arguments["target"].flatten().cpu().float(), given.flatten().float()
+            is_same = torch.equal(passed, all_labels)
+            ignored = arguments.get("ignore_index", DEFAULT_IGNORED) if is_same else DEFAULT_IGNORED
+            # The loss may also drop the unlabelled samples itself.
+            for label in (all_labels.min(), all_labels.max()):
+                if function in _OF_INDICES and len(passed) and torch.equal(passed, all_labels[all_labels != label]):
+                    is_same, ignored = True, int(label)
             found = LabelUse(function not in _OF_INDICES, is_same and function in _OF_INDICES,
-                             is_same and function in _OF_PROBABILITIES,
-                             arguments.get("ignore_index", DEFAULT_IGNORED) if is_same else DEFAULT_IGNORED)
+                             is_same and function in _OF_PROBABILITIES, ignored)
             raise _Found()
 
     copy = pickle.loads(dumps(loss, "loss"))
     with contextlib.suppress(_Found), preserved_generators(), warnings.catch_warnings():
         warnings.simplefilter("ignore")
         for shape in ((len(given), 1), (len(given),), (len(given), 2)):
-            for more in ({}, {"model": torch.nn.Linear(1, 1)}):
-                with contextlib.suppress(Exception), Watch():
-                    copy(torch.full(shape, 0.5), given.clone(), **more)
+            scores = torch.full(shape, 0.5)
+            for output in (scores, _AnyOutput(scores), (scores,) * 2, (scores,) * 3):
+                for more in ({}, {"model": _AnyModule(1, 1)}):
+                    with contextlib.suppress(Exception), Watch():
+                        copy(output, given.clone(), **more)
     return found

@@ -31,7 +31,7 @@ class Objects:
         arguments: those of the call, with names of files or DataFrames in place of the objects.
         has_model: whether the arguments name a PyTorch model.
         classes: the labels of Python data, in the order of the model's outputs; else empty.
-        class_indices: the index of each class of the training set's image folders, by its name; else empty.
+        label_coding: how the labels of Python data were read, as far as later calls cannot tell.
     """
 
     def __init__(self, arguments: Mapping[str, Any], folder: Path, saved: Mapping[str, Any] | None = None) -> None:
@@ -43,7 +43,7 @@ class Objects:
         if self._model_options and not self.has_model:
             raise TypeError(f"'{next(iter(self._model_options))}' needs a PyTorch module or function as 'model'")
         self.classes: list[Any] = []
-        self.class_indices: dict[str, int] = {}
+        self.label_coding: dict[str, Any] = {}
         self._features: set[int] = set()
         self.arguments = self._replaced(self._with_data(given), "")
 
@@ -56,16 +56,18 @@ class Objects:
                 if _datasets.is_python_data(given[name]):
                     raise wrong_argument(name, given[name], "a DataFrame or a path, as for 'data'")
             return given
-        self.class_indices = self._saved.get(_image_folders.FILE) or _image_folders.class_indices(given["data"])
-        sets = {name: _datasets.read(_image_folders.relabelled(given.pop(name), self.class_indices, name), name)
+        saved_coding = self._saved.get("label_coding", {})
+        indices = saved_coding.get("class_to_idx") or _image_folders.class_indices(given["data"])
+        sets = {name: _datasets.read(_image_folders.relabelled(given.pop(name), indices, name), name)
                 for name in ("data", *held_out)}
         labels = {name: each.labels for name, each in sets.items()}
         stated = given.pop("task", None) or task_of_saved(self._saved)
         if not (reads_dataset(self._saved) if self._saved else self.has_model):
             task = task_of(labels, stated)
             return {**{name: frame_for_saved(each, self._saved) for name, each in sets.items()}, "task": task, **given}
-        coding = coding_of(labels, sets["data"].label_shape, stated, self._model_options.get("loss"))
+        coding = coding_of(labels, sets["data"].label_shape, stated, self._model_options.get("loss"), saved_coding)
         self.classes = coding.classes
+        self.label_coding = {**saved_coding, **coding.saved(), **({"class_to_idx": indices} if indices else {})}
         self._features.add(sets["data"].features)
         return {"data": _datasets.store_dataset({"train": sets.pop("data"), **sets}, coding, self._folder), **given}
 

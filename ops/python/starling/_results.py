@@ -9,12 +9,12 @@ from functools import cached_property, lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, ContextManager, Mapping
 
-from . import _datasets, _image_folders, _server
+from . import _datasets, _server
 from ._errors import StarlingError
 from ._frames import is_frame, read_csv, require, store_briefly
 from ._keywords import arguments, path_argument
 from ._label_coding import LabelCoding
-from ._labels import restore_labels
+from ._labels import load_coding, restore_labels
 from ._objects import Objects, frame_for_saved, input_name, reads_dataset
 
 if TYPE_CHECKING:
@@ -109,7 +109,7 @@ class Model:
 
 
 def description(model: Path) -> dict[str, Any]:
-    """Returns the `model.json` of a saved model, with the classes of its image folders.
+    """Returns the `model.json` of a saved model, with its `label_coding`.
 
     It is empty if the model is unreadable, which the command reports.
     """
@@ -123,7 +123,7 @@ def description(model: Path) -> dict[str, Any]:
         saved = _parsed(text)
         if not (isinstance(saved, dict) and "target" in saved):
             return {}
-        return {**saved, _image_folders.FILE: _image_folders.load(_run_directory(model))}
+        return {**saved, "label_coding": load_coding(_run_directory(model))}
     except (OSError, ValueError, StopIteration, zipfile.BadZipFile):
         return {}
 

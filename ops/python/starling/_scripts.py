@@ -5,11 +5,10 @@ import os
 from pathlib import Path
 from typing import Any, Mapping
 
-from . import _image_folders
 from ._command import run_command
 from ._errors import StarlingError
 from ._keywords import arguments, assignments, hocon, path_argument, plain
-from ._labels import save_classes, save_labels
+from ._labels import save_classes, save_coding, save_labels
 from ._launcher import find_installation
 from ._objects import KEYS, Objects, name_of
 from ._results import Experiment, Run, description, untimed
@@ -131,7 +130,7 @@ def _run(command: str, options: Mapping[str, Any]) -> Run:
     objects = Objects(options, folder, saved)
 
     def on_results(directory: Path) -> None:
-        _image_folders.save(objects.class_indices, directory)
+        save_coding(objects.label_coding, directory)
         if objects.classes:
             save_classes(objects.classes, directory)
         else:

@@ -9,7 +9,7 @@ import mmap
 import os
 import pickle
 import struct
-from typing import Any, Mapping, Sequence
+from typing import Any, Sequence
 
 import torch
 from starling._generators import preserved_generators, seed_generators
@@ -18,7 +18,7 @@ from torch import Tensor
 from torch.utils.data import default_collate
 
 from . import Refusal
-from .objective import Batch
+from .objective import Batch, map_tensors
 from .tensors import converted
 
 ALIGNMENT_BYTES = 64
@@ -45,6 +45,7 @@ class Samples:
         self._names = [name for name in ("train", "validation", "test") if header[name]]
         self._starts = [0, *itertools.accumulate(each.size for each in self._sets)]
         self._is_labelled = is_labelled
+        self._has_negative_classes = any(name.startswith("-") for name in classes)
         self._indices = {key: index for index, name in enumerate(classes) for key in (class_key(name), name)}
 
     def batch(self, rows: Tensor, targets: Tensor, weights: Tensor | None, device: torch.device | None) -> Batch:
@@ -63,7 +64,8 @@ class Samples:
                       for each in stored.inputs]
             if stored.labels is not None:
                 labels = stored.labels[rows.numpy()].tolist()
-        batch = Batch(_converted(inputs, device), targets, weights, label_shape=self._sets[0].label_shape)
+        inputs = map_tensors(inputs, lambda tensor: converted(tensor, device or tensor.device))
+        batch = Batch(inputs, targets, weights, label_shape=self._sets[0].label_shape)
         return batch if labels is None else self._with_labels(batch, labels, stored, device)
 
     def _with_labels(self, batch: Batch, labels: list[Any], stored: StoredSet, device: torch.device | None) -> Batch:
@@ -72,7 +74,7 @@ class Samples:
         indices = [math.nan if label == stored.ignored else self._index(label, stored) for label in labels]
         targets = torch.tensor(indices, dtype=torch.float32, device=device)
         given = torch.tensor(labels, device=device).to(getattr(torch, stored.loss_type)) if stored.loss_type else None
-        return batch._replace(targets=targets, labels=given,
+        return batch._replace(targets=targets, labels=given, has_negative_classes=self._has_negative_classes,
                               is_labelled=None if stored.ignored is None else ~targets.isnan())
 
     def _index(self, label: Any, stored: StoredSet) -> int:
@@ -102,7 +104,8 @@ class Samples:
         if not math.isnan(checksums[row]) and abs(checksum(sample) - checksums[row]) > CHECKSUM_TOLERANCE:
             raise Refusal(f"sample {row} of the {self._names[index]} set differs from the one that was read when the"
                           " run was submitted: the files behind the Dataset have changed, or this machine has other"
-                          " ones. Every node needs the submitter's files")
+                          " ones. Every node needs the submitter's files. A Dataset must also not use hash() of a text,"
+                          " which differs between processes")
         checksums[row] = math.nan
 
 
@@ -121,13 +124,3 @@ def _tensor(array: Any) -> Any:
     if array.dtype.kind not in "biufc":
         return array
     return torch.from_numpy(array.astype(array.dtype.newbyteorder("="), order="C", copy=False))
-
-
-def _converted(value: Any, device: torch.device | None) -> Any:
-    if isinstance(value, Tensor):
-        return converted(value, device or value.device)
-    if isinstance(value, Mapping):
-        return {name: _converted(each, device) for name, each in value.items()}
-    if isinstance(value, tuple) and hasattr(value, "_fields"):
-        return type(value)(*(_converted(each, device) for each in value))
-    return [_converted(each, device) for each in value] if isinstance(value, (tuple, list)) else value

@@ -28,6 +28,7 @@ from .replica import Repeat, Replica
 # The seed, the learner, the number of rows, and whether they have weights.
 _REQUEST = struct.Struct(">QiIi")
 _LOSS = struct.Struct(">d")
+_DONE = b"\1"
 _ROW_FEATURE = 1  # as in Java's DatasetFile
 
 # A lane has one core.
@@ -115,28 +116,28 @@ class Session(BaseSession):
             return None
         self._predictions[:rows].copy_(predictions)
         self._rows(rows)[1].copy_(batch.targets)
-        return b"\1"
+        return _DONE
 
     def state_dict(self, _: bytes) -> bytes:
         file = io.BytesIO()
         torch.save(self._replica.state_dict(), file)
         return file.getvalue()
 
-    def check_training(self, request: bytes) -> str:
-        """Returns a warning after a mark, since an empty reply would ask for a repetition."""
-        return "\1" + self._check(request).training()
+    def check_training(self, request: bytes) -> bytes:
+        self._check(request).training()
+        return _DONE
 
-    def check_export(self, request: bytes) -> str:
+    def check_export(self, request: bytes) -> bytes:
         """The path of model.pt follows the request."""
         self._check(request).export(request[_REQUEST.size:].decode())
-        return "\1"
+        return _DONE
 
     def _check(self, request: bytes) -> Check:
         seed, _, rows, is_weighted = _REQUEST.unpack_from(request)
         self._recipe.seed(seed)
         return Check(self._replica, self._theta, self._batch(rows, is_weighted), self._independent_instance)
 
-    def _independent_instance(self) -> Instance | None:
+    def _independent_instance(self) -> Instance:
         """Runs the file again if its objects are in use, such as a module or a pretrained part."""
         taken = {id(entry.tensor) for entry in self._replica.instance.entries()}
         instance = self._make(self._seed)
@@ -146,7 +147,9 @@ class Session(BaseSession):
         self._recipe.seed(0)
         with code.unloaded():
             instance = self._make(self._seed)
-        return instance if taken.isdisjoint(id(entry.tensor) for entry in instance.entries()) else None
+        if not taken.isdisjoint(id(entry.tensor) for entry in instance.entries()):
+            raise Refusal("it shares tensors with the first")
+        return instance
 
     def _batch(self, rows: int, is_weighted: bool) -> Batch:
         features, targets = self._rows(rows)

@@ -1,8 +1,7 @@
 """Turns a module's output into its loss, and into the predictions that Java scores."""
 from __future__ import annotations
 
-import contextlib
-from typing import Any, Mapping, NamedTuple, Sequence
+from typing import Any, Callable, Mapping, NamedTuple, Sequence
 
 import torch
 from torch import Tensor
@@ -12,6 +11,8 @@ from . import Refusal
 from .instance import Instance, Recipe
 
 _TINY = torch.finfo(torch.float32).tiny
+_OF_CLASS_SCORES = ("cross_entropy", "nll_loss", "multi_margin_loss", "softmax", "log_softmax", "logsumexp",
+                    "binary_cross_entropy", "binary_cross_entropy_with_logits")
 
 
 class Batch(NamedTuple):
@@ -23,6 +24,7 @@ class Batch(NamedTuple):
         labels: what the user's loss gets, if that is not `targets`.
         label_shape: the shape of one label in the user's data; None for a table.
         is_labelled: a flag per sample, if some have the label that the loss ignores. Their target is NaN.
+        has_negative_classes: whether a label of the data is below 0.
     """
 
     inputs: Sequence[Any]
@@ -31,14 +33,33 @@ class Batch(NamedTuple):
     labels: Tensor | None = None
     label_shape: tuple[int, ...] | None = None
     is_labelled: Tensor | None = None
+    has_negative_classes: bool = False
+
+    def copy(self) -> Batch:
+        """Returns a batch with its own inputs, which a module may change in place."""
+        return self._replace(inputs=map_tensors(self.inputs, lambda tensor: tensor.detach().clone()))
+
+
+def map_tensors(value: Any, function: Callable[[Tensor], Tensor]) -> Any:
+    if isinstance(value, Tensor):
+        return function(value)
+    if isinstance(value, Mapping):
+        return {name: map_tensors(each, function) for name, each in value.items()}
+    if isinstance(value, tuple) and hasattr(value, "_fields"):
+        return type(value)(*(map_tensors(each, function) for each in value))
+    return [map_tensors(each, function) for each in value] if isinstance(value, (tuple, list)) else value
 
 
 class Objective:
-    """The loss of one instance."""
+    """The loss of one instance.
+
+    Attributes:
+        takes_probabilities: whether the user's loss has passed the scores to `binary_cross_entropy`.
+    """
 
     def __init__(self, recipe: Recipe, instance: Instance) -> None:
         self._name, self._classes, self._own_loss = recipe.name, recipe.classes, instance.loss
-        self._is_loss_checked = False
+        self._is_loss_checked = self._needs_indices = self.takes_probabilities = False
 
     def scores(self, output: Any, rows: int) -> Tensor:
         """Returns the logits, probabilities or predicted numbers, with a row per sample."""
@@ -101,20 +122,36 @@ class Objective:
     def _call_own_loss(self, output: Any, scores: Tensor, batch: Batch) -> Tensor:
         assert self._own_loss is not None
         rows, width = scores.shape
-        labels = batch.targets.detach() if batch.labels is None else batch.labels
+        # Labels such as -1 and 1 cannot be indices of several outputs.
+        are_given = batch.labels is not None and not self._needs_indices and (
+            width == 1 or batch.is_labelled is not None or batch.labels.is_floating_point())
+        labels = batch.labels if batch.labels is not None and are_given else batch.targets.detach()
         if width == 1 or not self._classes:
             labels = labels.float()
-        elif batch.labels is None:
+        elif not are_given:
             labels = labels.long()
         if batch.label_shape is not None:
             labels = labels.view(rows, *batch.label_shape)
         elif width == 1:
             # Shapes that differ would broadcast to all pairs of samples.
             labels = labels.view(_main_part(output).shape)
-        check: Any = contextlib.nullcontext() if self._is_loss_checked or rows == 1 else _BroadcastCheck(labels)
-        with check:
+        if self._is_loss_checked or rows == 1 and not are_given:
             loss = self._own_loss(output, labels)
-        self._is_loss_checked |= rows > 1
+        else:
+            watch = _LossWatch(scores, labels, are_given and batch.has_negative_classes)
+            try:
+                with watch:
+                    loss = self._own_loss(output, labels)
+            except _NeedsIndices:
+                self._needs_indices = True
+                return self._call_own_loss(output, scores, batch)
+            if width > self._classes > 0 and not watch.has_softmax_of_all:
+                raise Refusal(f"{self._name} returned {width} values per sample for {self._classes} classes, and the"
+                              " loss does not take them for logits: return the scores of the classes, or those first")
+            self.takes_probabilities |= watch.takes_probabilities
+            # Until a negative label comes, it is open what the loss does with one.
+            is_open = are_given and batch.has_negative_classes and not (labels < 0).any()
+            self._is_loss_checked = rows > 1 and not is_open
         is_weighted = batch.weights is not None
         if not isinstance(loss, Tensor) or loss.numel() not in (rows, rows if is_weighted else 1):
             raise Refusal("the loss must return a tensor with one value per sample"
@@ -122,18 +159,30 @@ class Objective:
         return loss
 
 
-class _BroadcastCheck(torch.overrides.TorchFunctionMode):
-    """Rejects an operation that pairs each sample's output with the targets of all samples.
+class _NeedsIndices(Exception):
+    """The loss has taken a negative label for a probability."""
+
+
+class _LossWatch(torch.overrides.TorchFunctionMode):
+    """Records how a loss uses the scores, and rejects an operation that pairs each output with all targets.
 
     Only what comes from the output has a gradient, so a ranking loss may pair outputs, or targets, among themselves.
     """
 
-    def __init__(self, targets: Tensor) -> None:
+    def __init__(self, scores: Tensor, targets: Tensor, has_negative_classes: bool) -> None:
         super().__init__()
-        self._shape = list(targets.shape)
+        self._scores, self._shape, self._has_negative_classes = scores, list(targets.shape), has_negative_classes
+        self.has_softmax_of_all = self.takes_probabilities = False
 
     def __torch_function__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
-        result, rows = function(*args, **(kwargs or {})), self._shape[0]
+        name, rows = getattr(function, "__name__", ""), self._shape[0]
+        if name in _OF_CLASS_SCORES and args:
+            self.has_softmax_of_all |= args[0].shape[-1:] == self._scores.shape[-1:]
+        if name.startswith("binary_cross_entropy") and len(args) > 1:
+            self.takes_probabilities |= name == "binary_cross_entropy" and args[0].data_ptr() == self._scores.data_ptr()
+            if self._has_negative_classes and (args[1] < 0).any():
+                raise _NeedsIndices()
+        result = function(*args, **(kwargs or {}))
         if isinstance(result, Tensor) and result.shape == (rows, rows):
             operands = {(tuple(each.shape), each.requires_grad) for each in args if isinstance(each, Tensor)}
             if any({((rows, 1), flag), ((rows,), not flag)} <= operands for flag in (False, True)):

@@ -17,6 +17,8 @@ from .tensors import MAX_ENCODED_BYTES, ModuleTensors
 
 # The deviations of the noise on the parameters, under which logits leave [0, 1]. Deep networks overflow at the last.
 _PROBE_DEVIATIONS = (0.03, 0.3, 3.0, 30.0)
+# A difference between outputs counts from this share of their norm, and if it is many times that of a repetition.
+_OUTPUT_TOLERANCE, NOISE_FACTOR = 1e-4, 10
 
 
 class Repeat(Exception):
@@ -31,8 +33,10 @@ class Replica:
         self.recipe, self.instance = recipe, instance
         others = [tensor for _, tensor in Contents(instance.roots).tensors]
         self.tensors = ModuleTensors(instance, others, has_loss, is_version_1)
-        self._objective = Objective(recipe, instance)
+        self.objective = Objective(recipe, instance)
         self._learners: dict[int, Changes] = {}
+        # The trained batches, and their number from which an evaluation is next compared with a learner's state.
+        self._batches, self._next_comparison = 0, math.inf if is_version_1 else 0
         self._undo = contextlib.ExitStack()
         # By whether the module is training; unknown at first. A model of release 0.8 always had logits.
         self.returns_probabilities = {} if recipe.classes and not is_version_1 else {True: False, False: False}
@@ -42,6 +46,7 @@ class Replica:
 
     def bind(self, theta: Tensor, gradient: Tensor) -> None:
         self._undo.callback(self.tensors.unbind)
+        self._shared_theta = theta
         self.tensors.bind(theta, gradient, self.recipe.device)
         for each in self.instance.module.modules():
             if type(each) is nn.Conv2d and self.recipe.device is None and torch.__version__ >= "2":
@@ -66,7 +71,7 @@ class Replica:
         try:
             self._state.put(self._learners.get(learner, {}))
             output, scores = self._forward(batch, True)
-            loss = self._objective.loss(output, scores, batch, self.returns_probabilities.get(True, False))
+            loss = self.objective.loss(output, scores, batch, self.returns_probabilities.get(True, False))
             if loss.requires_grad:
                 # loss.backward(), whose checks take a sixth of a small model's step.
                 torch.autograd.Variable._execution_engine.run_backward(
@@ -80,6 +85,7 @@ class Replica:
             self._try_other_layout(error)
             raise
         self._keep(learner, self._state.take())
+        self._batches += 1
         value = loss.item()
         # PyTorch's mean over no labels is NaN, with a gradient of 0.
         return 0.0 if is_unlabelled and math.isnan(value) else value, missing
@@ -93,31 +99,53 @@ class Replica:
                                   " with integers or huge values can be saved: make it a float32 buffer, or register it"
                                   " with persistent=False")
 
-    def changed_names(self, learner: int) -> list[str]:
-        """Returns what a learner's training has changed outside θ."""
-        return self._state.names(self._learners.get(learner, {}))
-
     def predict(self, read: Callable[[], Batch]) -> tuple[Tensor, Batch]:
         """Returns the predictions at θ, and the batch that they are for."""
         scores, batch = self.scores(read)
-        return self._objective.predictions(scores, self.returns_probabilities.get(False, False)), batch
+        return self.objective.predictions(scores, self.returns_probabilities.get(False, False)), batch
 
     def scores(self, read: Callable[[], Batch]) -> tuple[Tensor, Batch]:
         """Like `predict`, with the module's own outputs."""
+        self.recipe.seed(0)
+        batch = read()
+        if self._learners and self._batches >= self._next_comparison:
+            self._require_complete_state_dict(batch)
+            self._next_comparison = 2 * self._batches
+        return self._evaluate(batch, {}), batch
+
+    def _evaluate(self, batch: Batch, changes: Changes) -> Tensor:
+        self._state.put(changes)
         with self._in_mode(lambda: self.instance.set_training(False)), torch.no_grad():
-            self.recipe.seed(0)
-            batch = read()
             try:
                 # The output may be a view of θ.
-                return self._forward(batch, False)[1].clone(), batch
+                return self._forward(batch, False)[1].clone()
             except RuntimeError as error:
                 self._try_other_layout(error)
                 raise
 
-    def state_dict(self, is_training: bool = False) -> dict[str, Any]:
-        """Returns a copy at θ, in the modes in which the module arrived, or else in training mode."""
-        with self._in_mode((lambda: None) if is_training else self.instance.restore_modes):
-            return copied_state(self.instance)
+    def _require_complete_state_dict(self, batch: Batch) -> None:
+        """Refuses a module whose predictions depend on what its training has changed outside θ."""
+        changes, theta = next(iter(self._learners.values())), self._shared_theta.clone()
+        outputs = []
+        for each in (changes, {}, {}):
+            self.recipe.seed(0)
+            outputs.append(self._evaluate(batch.copy(), each))
+            self._shared_theta.copy_(theta)
+        trained, saved, again = outputs
+        self.recipe.seed(0)
+        if distance(trained, saved) > _OUTPUT_TOLERANCE * distance(saved, 0) + NOISE_FACTOR * distance(saved, again):
+            raise Refusal(f"{self.recipe.name} predicts with state that training changes, and that a saved model would"
+                          f" lack: {', '.join(self._state.names(changes)[:10])}. Keep it in a buffer of constant shape"
+                          " (register_buffer). If a buffer gets its shape in training, call the module on a batch"
+                          " before you return it")
+
+    def state_dict(self) -> dict[str, Any]:
+        """Returns a copy at θ, in the modes in which the module arrived. A view would save all of θ."""
+        with self._in_mode(self.instance.restore_modes):
+            state = self.instance.module.state_dict()
+            for name, value in state.items():
+                state[name] = value.to("cpu", copy=True) if isinstance(value, Tensor) else copy.deepcopy(value)
+            return state
 
     @contextlib.contextmanager
     def _in_mode(self, switch: Callable[[], None]) -> Iterator[None]:
@@ -132,9 +160,9 @@ class Replica:
 
     def _forward(self, batch: Batch, is_training: bool) -> tuple[Any, Tensor]:
         output = self.instance.module(*batch.inputs)
-        scores = self._objective.scores(output, len(batch.targets))
+        scores = self.objective.scores(output, len(batch.targets))
         if is_training not in self.returns_probabilities:
-            if _leave_unit_interval(scores):
+            if leave_unit_interval(scores):
                 self.returns_probabilities[is_training] = False
             elif scores.isfinite().all():
                 self.returns_probabilities[is_training] = self._stays_in_unit_interval(batch)
@@ -152,11 +180,11 @@ class Replica:
                 for tensor, values in zip(trained, first):
                     tensor.data.copy_(values + sign * deviation * torch.randn_like(values))
                 try:
-                    output = self.instance.module(*copy.deepcopy(batch.inputs))
-                    scores = self._objective.scores(output, len(batch.targets))
+                    output = self.instance.module(*batch.copy().inputs)
+                    scores = self.objective.scores(output, len(batch.targets))
                 except Exception:
                     continue  # The module may reject such parameters.
-                if _leave_unit_interval(scores):
+                if leave_unit_interval(scores):
                     return False
                 has_stayed |= bool(scores.isfinite().any())
         return has_stayed
@@ -178,14 +206,12 @@ class Replica:
             raise Repeat() from error
 
 
-def copied_state(instance: Instance) -> dict[str, Any]:
-    """Returns the `state_dict` with its own memory on the CPU. A view would save all of θ."""
-    state = instance.module.state_dict()
-    for name, value in state.items():
-        state[name] = value.to("cpu", copy=True) if isinstance(value, Tensor) else copy.deepcopy(value)
-    return state
+def distance(first: Tensor, second: Tensor | int) -> float:
+    """Returns the Euclidean distance, without the entries that are not finite."""
+    kind = torch.complex64 if first.is_complex() else torch.float32
+    return float((first.to(kind) - torch.as_tensor(second).to(kind)).abs().nan_to_num(0, 0).norm())
 
 
-def _leave_unit_interval(scores: Tensor) -> bool:
+def leave_unit_interval(scores: Tensor) -> bool:
     # A sum of probabilities may round to just above 1.
     return bool(((scores < 0) | (scores > 1.01)).any())

@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import collections
 import itertools
+import math
 import operator
 import sys
 import types
@@ -16,9 +17,9 @@ from . import code
 
 _CONTAINERS = (dict, list, set, collections.OrderedDict, collections.defaultdict, collections.Counter,
                collections.deque)
-# Comparing more items after each batch would take too long. A larger container counts as a constant table, and a
-# larger tensor is watched by its version counter.
-_MAX_COMPARED = 4096
+# Comparing more items after each batch would take too long. Further containers count as constant tables, unless they
+# are short. A larger tensor is watched by its version counter, unless one of its first comparisons shows a change.
+_MAX_COMPARED, _SHORT, _FIRST_COMPARISONS = 4096, 16, 4
 
 Changes = dict[Any, Any]
 
@@ -35,6 +36,7 @@ class Contents:
         self.containers: list[tuple[str, Any]] = []
         self.tensors: list[tuple[str, Tensor]] = []
         self._own_files = set(code.loaded_files())
+        self._room = _MAX_COMPARED
         seen = set()
         pending = collections.deque(roots.items())
         while pending:
@@ -54,15 +56,20 @@ class Contents:
         elif isinstance(value, nn.Module):
             # Those of a scripted module are no dicts.
             members = [*value._modules.items(), *value._buffers.items()]
-            return [(name, vars(value)), *((_joined(name, key), each) for key, each in members)]
-        elif type(value) in (*_CONTAINERS, tuple) and len(value) <= _MAX_COMPARED:
+            return [*self._attributes(name, value), *((_joined(name, key), each) for key, each in members)]
+        elif type(value) in (*_CONTAINERS, tuple) and len(value) <= max(_SHORT, self._room):
+            self._room -= len(value) if len(value) > _SHORT else 0
             if type(value) is not tuple:
                 self.containers.append((name, value))
             items = value.items() if isinstance(value, dict) else enumerate(value)
             return [(_joined(name, key), each) for key, each in items]
         elif isinstance(value, types.SimpleNamespace) or (hasattr(value, "__dict__") and self._is_own(type(value))):
-            return [(name, vars(value))]
+            return self._attributes(name, value)
         return ()
+
+    def _attributes(self, name: str, value: Any) -> list[tuple[str, Any]]:
+        self.containers.append((name, vars(value)))
+        return [(_joined(name, key), each) for key, each in vars(value).items()]
 
     def _is_own(self, kind: type) -> bool:
         """A library's object, such as a logger, may have threads. A pickled class has no imported module."""
@@ -113,6 +120,7 @@ class _Values:
     def __init__(self, name: str, tensor: Tensor) -> None:
         self._name, self.tensor, self._memory, self._first = name, tensor, tensor.data, tensor.data.clone()
         self._version = tensor._version
+        self._comparisons = math.inf if tensor.numel() <= _MAX_COMPARED else _FIRST_COMPARISONS
 
     def names(self) -> list[str]:
         return [self._name]
@@ -122,20 +130,18 @@ class _Values:
         if tensor.data_ptr() != self._memory.data_ptr() or tensor.shape != self._first.shape:
             return True
         # Writing through `data` or NumPy advances no version counter.
-        is_suspect = tensor._version != self._version or tensor.numel() <= _MAX_COMPARED
-        self._version = tensor._version
+        is_suspect = tensor._version != self._version or self._comparisons > 0
+        self._version, self._comparisons = tensor._version, self._comparisons - 1
         return is_suspect and not torch.equal(tensor, self._first)
 
     def take(self) -> Tensor:
-        content = self.tensor.data.clone()
+        content, self._comparisons = self.tensor.data.clone(), math.inf
         self.put(self._first)
         return content
 
     def put(self, content: Tensor) -> None:
         fits = (content.shape, content.dtype) == (self._first.shape, self._first.dtype)
         self.tensor.data = self._memory.copy_(content) if fits else content
-        if content is not self._first:
-            self._version = -1
 
 
 class _Flags:
@@ -167,7 +173,7 @@ class _Flags:
 class ModuleState:
     """Between calls, the module is as it was made. A learner's changes are put in for its batch, and taken out again.
 
-    An evaluation gets none of them, so that its scores are those of the saved model.
+    An evaluation gets none of them, as a saved model would not.
     """
 
     def __init__(self, contents: Contents, bound_ids: set[int]) -> None:

@@ -26,7 +26,7 @@ class Part(NamedTuple):
     length: int
 
     def describe(self) -> str:
-        suffix = str(self.tensor.dtype).removeprefix("torch.") if self.role == "ENCODED" else ""
+        suffix = str(_type_in_use(self.tensor)).removeprefix("torch.") if self.role == "ENCODED" else ""
         return f"{self.role} {self.length} {self.name}[{','.join(map(str, self.tensor.shape))}]{suffix}"
 
 
@@ -67,8 +67,7 @@ class ModuleTensors:
         self.unsaved = [entry for entry in rest if entry not in encoded]
         parts = [Part(entry.name, entry.tensor, roles[id(entry.tensor)], entry.tensor.numel())
                  for entry in sorted(stored, key=lambda each: each.parameter is None) if id(entry.tensor) in roles]
-        parts += [Part(entry.name, entry.tensor, "ENCODED", -(-entry.tensor.numel() * entry.tensor.element_size() // 2))
-                  for entry in encoded]
+        parts += [Part(entry.name, entry.tensor, "ENCODED", -(-_bytes_in_use(entry.tensor) // 2)) for entry in encoded]
         self.parts = sorted(parts, key=lambda part: part.name.startswith(LOSS_PREFIX))
         if not any(part.role == "TRAINED" for part in self.parts):
             raise Refusal("the module has no parameter that requires a gradient")
@@ -98,8 +97,8 @@ class ModuleTensors:
             if part.role == "ENCODED":
                 words, tensor = torch.zeros(part.length, dtype=torch.int16, device=device), part.tensor
                 self._words.append((views[id(tensor)], words))
-                content = words.view(torch.uint8)[:tensor.numel() * tensor.element_size()]
-                views[id(tensor)] = content.view(tensor.dtype).view(tensor.shape)
+                content = words.view(torch.uint8)[:_bytes_in_use(tensor)]
+                views[id(tensor)] = content.view(_type_in_use(tensor)).view(tensor.shape)
         for identity, (tensor, values) in self._originals.items():
             # Assigning to data keeps the tensor's identity, and so its hooks, its ties and its own version counter.
             tensor.data = views[identity] if identity in views else converted(values, device)
@@ -227,18 +226,22 @@ class ModuleTensors:
             return True
         if id(tensor) not in self._names or any(part.tensor is tensor for part in self.parts if part.role == "ENCODED"):
             return False
-        raise reshaped(self._names[id(tensor)], tensor, values)
-
-
-def reshaped(name: str, before: Tensor | None, after: Tensor | None) -> Refusal:
-    first, second = (None if each is None else list(each.shape) for each in (before, after))
-    return Refusal(f"training changes the shape of {name} from {first} to {second}: call the module on a batch before"
-                   " you return it, or register the buffer with persistent=False if it need not be saved")
+        raise Refusal(f"training changes the shape of {self._names[id(tensor)]} from {list(tensor.shape)} to"
+                      f" {None if values is None else list(values.shape)}: call the module on a batch before you return"
+                      " it, or register the buffer with persistent=False if it need not be saved")
 
 
 def converted(values: Tensor, device: torch.device | None) -> Tensor:
     """Moves values to the device, and gives floats the type of θ."""
-    return values.to(device or "cpu", torch.float32 if values.is_floating_point() else values.dtype)
+    return values.to(device or "cpu", _type_in_use(values))
+
+
+def _type_in_use(tensor: Tensor) -> torch.dtype:
+    return torch.float32 if tensor.is_floating_point() else tensor.dtype
+
+
+def _bytes_in_use(tensor: Tensor) -> int:
+    return tensor.numel() * (4 if tensor.is_floating_point() else tensor.element_size())
 
 
 def _role(entry: Entry) -> str | None:

@@ -37,8 +37,7 @@ def hinge(output, target):
 
 
 def penalized(output, target, model):
-    return sum(each.square().sum() for each in model.parameters()) + functional.cross_entropy(
-        output, target, ignore_index=-1)
+    return model.head.weight.square().sum() + functional.cross_entropy(output, target, ignore_index=-1)
 
 
 @pytest.mark.parametrize("as_dataset", [False, True])
@@ -50,19 +49,37 @@ def penalized(output, target, model):
     ([0.0, 1.0, 1.0], nn.MSELoss(), [], None),
     ([0.0, 2.0, 5.0], lambda output, target: functional.binary_cross_entropy(output, (target > 0).float()), [], None),
     ([-1, 1, 1], hinge, [-1, 1], [-1, 1, 1]),
-    ([-1, 1, 1], nn.CrossEntropyLoss(), [-1, 1], None),
-    ([-1, 1, 1], nn.BCEWithLogitsLoss(), [-1, 1], None),
+    ([0.0, 1.0, 1.0], lambda output, target: nn.BCELoss()(output["p"], target), [0, 1], [0, 1, 1]),
+    ([0, -1, 1], lambda output, target: nn.NLLLoss()(output.logits[target >= 0], target[target >= 0]), [0, 1],
+     [0, -1, 1]),
     ([0, -100, 2], nn.CrossEntropyLoss(), [0, 1, 2], [0, -100, 2]),
     ([0, -100, 2], None, [0, 1, 2], None),
     ([0, 255, 1], nn.CrossEntropyLoss(ignore_index=255), [0, 1], [0, 255, 1]),
     ([0, -1, 1], penalized, [0, 1], [0, -1, 1])])
-def test_a_loss_gets_the_users_labels_unless_it_needs_class_indices(labels, loss, classes, given, as_dataset):
+def test_the_loss_decides_on_the_classes_and_on_the_labels_that_it_is_given(labels, loss, classes, given, as_dataset):
     inputs = torch.ones(3, 2)
     objects = stored(list(zip(inputs, labels)) if as_dataset else (inputs, labels), loss=loss)
 
     found = batch_of(objects, 0, 1, 2).labels
 
     assert objects.classes == classes and (found if found is None else found.tolist()) == given
+
+
+@pytest.mark.parametrize("loss, outputs, expected", [
+    (hinge, 1, [-1, 1, 1]), (nn.SoftMarginLoss(), 1, [-1, 1, 1]), (nn.BCEWithLogitsLoss(), 1, [0, 1, 1]),
+    (nn.CrossEntropyLoss(), 2, [0, 1, 1])])
+def test_a_loss_gets_negative_labels_unless_it_needs_indices(loss, outputs, expected):
+    from starling_worker.instance import Instance, Recipe
+    from starling_worker.objective import Objective
+    recipe, output = Recipe("model", "loss", 2, 2, None), torch.randn(3, outputs)
+    objective = Objective(recipe, Instance(recipe, {"model": nn.Linear(2, 1), "loss": loss}.get, 0))
+    objects = stored((torch.ones(3, 2), [-1, 1, 1]), loss=loss)
+    shaped = output if loss is hinge else output.squeeze(1)
+
+    objective.loss(shaped, output, batch_of(objects, 1, 2, 2)._replace(targets=torch.ones(3)), False)
+    found = objective.loss(shaped, output, batch_of(objects, 0, 1, 2), False)
+
+    assert found == loss(shaped, torch.tensor(expected, dtype=torch.float32 if outputs == 1 else torch.long))
 
 
 class Flipped(torch.utils.data.Dataset):
@@ -86,16 +103,17 @@ def test_drawn_labels_are_trained_and_scored_with_their_own_inputs():
     assert "augmented too" in " ".join(run.summary["notes"])
 
 
-@pytest.mark.parametrize("loss", [None, nn.CrossEntropyLoss()])
-def test_ignored_labels_add_nothing_even_if_a_batch_has_no_others(loss):
+@pytest.mark.parametrize("loss, ignored", [(None, -100), (nn.CrossEntropyLoss(ignore_index=-1), -1)])
+def test_ignored_labels_add_nothing_even_if_a_batch_has_no_others(loss, ignored):
     labels = torch.arange(600) % 3
     inputs = torch.eye(3)[labels] + torch.randn(600, 3) / 10
-    labels[torch.rand(600) < 0.8] = -100
+    labels[torch.rand(600) < 0.8] = ignored
 
     run = starling.simulate((inputs, labels), model=lambda: nn.Linear(3, 3), loss=loss, batch=4, **QUICK)
 
     assert run.summary["accuracy"]["min"] == 1
     assert run.model.evaluate()["samples"] == round(int((labels >= 0).sum()) / 5)
+    assert run.model.evaluate((inputs, labels))["samples"] == (labels >= 0).sum()
 
 
 class Files(torch.utils.data.Dataset):
@@ -126,6 +144,14 @@ def test_a_changed_file_gives_the_data_another_name_and_stops_a_worker_that_has_
         batch_of(first, 0, 2)
 
 
+def test_a_dataset_that_draws_from_the_systems_entropy_keeps_its_name():
+    class Drawn(Files):
+        def __getitem__(self, index):
+            return numpy.array([0, numpy.random.default_rng().normal()]), index % 2
+
+    assert stored(Drawn(0)).arguments == stored(Drawn(0)).arguments
+
+
 def image_folder(root, names):
     """The brightness of an image tells its class."""
     torchvision = pytest.importorskip("torchvision")
@@ -145,7 +171,8 @@ def test_classes_of_image_folders_are_matched_by_name_also_after_the_run():
                             model=lambda: nn.Sequential(nn.Flatten(), nn.Linear(12, 3)), **QUICK)
 
     assert run.summary["accuracy"]["min"] == 1 and run.model.evaluate(image_folder("later", "c"))["accuracy"] == 1
-    assert test[0][1] == 0 and json.loads((run.directory / "class_to_idx.json").read_text()) == train.class_to_idx
+    assert test[0][1] == 0 and json.loads((run.directory / "label-coding.json").read_text()) == {
+        "class_to_idx": train.class_to_idx}
     with pytest.raises(ValueError, match="'test' has the class 'd', which the training set lacks"):
         stored(train, test=image_folder("other", "ad"))
 

@@ -107,7 +107,7 @@ class Counting(nn.Linear):
             self.number += 1
             self.items.append(None)
             self.array += 1
-            self.large += 1
+            self.large.data += 1
             self.helper.number += 1
             self.bias.requires_grad = self.number < 5
         return super().forward(x)
@@ -173,18 +173,21 @@ class Amplified(nn.Module):
     def __init__(self, features, outputs):
         super().__init__()
         self.net = normalized(features, outputs)
+        self.register_buffer("factor", torch.full((features,), 1e6, dtype=torch.float64))
 
     def forward(self, x):
-        return self.net(x * 1e6)
+        return self.net(x * self.factor)
 
 
 class Overlapping(nn.Module):
     def __init__(self):
         super().__init__()
-        memory = torch.randn(3, 16)
+        memory, self.batches = torch.randn(3, 16), 0
         self.first, self.second = nn.Parameter(memory[:2]), nn.Parameter(memory[1:])
 
     def forward(self, x):
+        self.batches += self.training
+        x = x * self.batches if self.training else x
         return x @ self.first.T + x.tanh() @ self.second.T
 
 
@@ -207,6 +210,54 @@ class Remembering(nn.Linear):
     def forward(self, x):
         self.highest = x.amax(0) if self.training else self.highest
         return super().forward(x - self.highest)
+
+
+class Switching(nn.Linear):
+    """Its count matters only after the check before training."""
+
+    def __init__(self, features, outputs):
+        super().__init__(features, outputs)
+        self.batches = 0
+
+    def forward(self, x):
+        self.batches += self.training
+        return super().forward(x if self.batches < 5 else -x)
+
+
+def embedding(features):
+    return nn.Linear(features, 7)
+
+
+def of_prototypes(output, target):
+    return nn.functional.cross_entropy(output @ torch.eye(7, 2), target)
+
+
+class Mixture(nn.Linear):
+    def __init__(self, features):
+        super().__init__(features, 2)
+        self.share = nn.Parameter(torch.tensor(0.5))
+
+    def forward(self, x):
+        return torch.lerp(*super().forward(x).sigmoid().T, self.share)
+
+
+binary = nn.BCELoss()
+
+
+class Projected(nn.Linear):
+    """Its projection is no part of θ, and is only found again under the same seed."""
+
+    def __init__(self, features, outputs):
+        super().__init__(features, outputs)
+        self.projection = torch.linalg.qr(torch.randn(features, features))[0]
+
+    def forward(self, x):
+        return super().forward(x @ self.projection)
+
+
+def channels_last(outputs):
+    return nn.Sequential(nn.Unflatten(1, (4, 2, 2)), nn.Conv2d(4, 8, 2, padding=1), nn.Dropout(0.2), nn.Flatten(),
+                         nn.Linear(72, outputs)).to(memory_format=torch.channels_last)
 
 
 class Thawing(nn.Linear):

@@ -110,14 +110,11 @@ class TorchModelsTest {
     "Modes,gossip"
   })
   void shouldKeepTheStateOfEachLearnerAndTheModeOfEachPart(String name, String algorithm) {
-    Capture run =
-        ok(training("simulate", name, "run", "--learners 3 --updates 20 --algorithm " + algorithm));
-
-    assertThat(run.err()).doesNotContain("state_dict");
+    ok(training("simulate", name, "run", "--learners 3 --updates 20 --algorithm " + algorithm));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Drawing", "own_noise", "with_new_head", "Amplified"})
+  @ValueSource(strings = {"Drawing", "own_noise", "with_new_head", "Amplified", "channels_last"})
   void shouldTrainAnUnusualModuleTwiceInOneWorker(String name) throws IOException {
     for (String out : List.of("first", "second")) {
       ok(training("simulate", name, out, "--learners 2 --updates 60 --lr 0.1"));
@@ -131,7 +128,7 @@ class TorchModelsTest {
   void shouldMixAVarianceAboveTheBoundOfParameters(String command) throws IOException {
     ok(training(command, "Amplified", "run", "--learners 4 --updates 60 --lr 0.1"));
 
-    assertThat(theta("run")[theta("run").length - 5]).isGreaterThan(1e10f);
+    assertThat(theta("run")[theta("run").length - 37]).isGreaterThan(1e10f);
     assertThat(evaluate("run", "Amplified").at("/accuracy").asDouble()).isGreaterThan(0.9);
   }
 
@@ -155,7 +152,11 @@ class TorchModelsTest {
       delimiter = '|',
       value = {
         "Overlapping||does not train as in plain PyTorch: after 3 steps, \\w+ differs",
-        "Resized||changes the shape of shift from \\[0] to \\[16]: call the module on a batch",
+        "Resized||a saved model would lack: shift.*call the module on a batch",
+        "Remembering||a saved model would lack: highest",
+        "Switching||a saved model would lack: batches",
+        "embedding?loss=of_prototypes||returned 7 values per sample for 2 classes",
+        "Mixture?loss=binary||end the module with a sigmoid",
         "Thawing||bias was frozen when training began",
         "Forgetting||model.pt does not give the reported scores",
         "instance|--init own|run.init = own would have no effect",
@@ -171,11 +172,15 @@ class TorchModelsTest {
     assertThat(run.err()).containsPattern(message);
   }
 
-  @Test
-  void shouldNameStateThatPredictionsNeedAndTheStateDictLacks() {
-    Capture run = ok(training("simulate", "Remembering", "run", "--learners 2 --updates 5"));
+  @ParameterizedTest
+  @ValueSource(strings = {"simulate", "train --set data.sharded=on"})
+  void shouldMakeTheModuleUnderOneSeedWhereverItIsScored(String command) throws IOException {
+    ok(training(command, "Projected", "run", "--learners 2 --updates 60 --lr 0.1 --split iid"));
 
-    assertThat(run.err()).contains("not in its state_dict (highest)");
+    JsonNode summary = new JsonMapper().readTree(folder.resolve("run/summary.json").toFile());
+    assertThat(summary.at("/accuracy/median").asDouble()).isGreaterThan(0.9);
+    assertThat(summary.at("/metrics/rocAuc").asDouble()).isGreaterThan(0.95);
+    assertThat(evaluate("run", "Projected").at("/accuracy").asDouble()).isGreaterThan(0.9);
   }
 
   /** That release untied these weights, and took the probabilities for logits. */

@@ -147,7 +147,7 @@ class TorchParityTest {
             ("simulate --model python:%1$s/models.py:%2$s --data %1$s/train.csv?scale=none --test %1$s/test.csv"
                     + " --batch 16 --no-baselines --quiet --set output.report=false --out %3$s %4$s")
                 .formatted(folder, name + modelOptions, out, options));
-    assertThat(run.err()).doesNotContain("state_dict");
+    assertThat(run.err()).doesNotContain("not compared");
   }
 
   private static Capture starling(String command) {

@@ -44,10 +44,11 @@ class SliceEncoderTest {
         Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
         byStart.put(i, kind);
         float scale = magnitude(random);
+        boolean isRounded = kind == Kind.WEIGHTS || kind == Kind.UNTRAINED;
         for (int end = Math.min(LENGTH, i + (1 << random.nextInt(10))); i < end; i++) {
-          sent.set(i, kind == Kind.WEIGHTS ? scale * signed(random) : magnitude(random));
+          sent.set(i, isRounded ? scale * signed(random) : magnitude(random));
           own.set(i, sent.get(i) + scale * signed(random) / 10);
-          errors[i] = kind == Kind.WEIGHTS ? (float) (1.01 * step * scale) : 0;
+          errors[i] = isRounded ? (float) (1.01 * step * scale) : 0;
         }
       }
 

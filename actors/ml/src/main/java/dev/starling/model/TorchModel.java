@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.agrona.CloseHelper;
 
 /**
@@ -226,12 +225,10 @@ public final class TorchModel implements LibraryModel {
    * may be slower.
    *
    * @param theta the result of {@link #initialise} for the seed of the {@link TorchSpec}
-   * @return a warning about state that the saved model will lack
    * @throws dev.starling.python.PythonException naming a tensor that differs
    */
-  public Optional<String> checkTraining(ParameterVector theta, Batch batch) {
-    String reply = new String(compute("check_training", theta, batch, request), UTF_8);
-    return Optional.of(reply.substring(1)).filter(warning -> !warning.isEmpty());
+  public void checkTraining(ParameterVector theta, Batch batch) {
+    compute("check_training", theta, batch, request);
   }
 
   /**

@@ -25,7 +25,7 @@ public record TorchSpec(PythonCode code, String savedLabels, OptionalLong seed)
   private static final String ROLE = "model";
 
   private static final String OPTION =
-      "loss=[^=]+|device=[^=]+|shape=[1-9]\\d*(x[1-9]\\d*)*|batch-norm=(mixed|local)|"
+      "loss=[^=]+|device=[^=]+|shape=[1-9]\\d*(x[1-9]\\d*)*|batch-norm=(mixed|local)|seed=\\d{1,20}|"
           + FIRST_LAYOUT;
 
   public TorchSpec {
@@ -42,10 +42,25 @@ public record TorchSpec(PythonCode code, String savedLabels, OptionalLong seed)
   /** Returns the architecture that a name stands for. */
   static TorchSpec parse(String name) {
     PythonCode code = PythonCode.parse(name);
+    long seed = 0;
+    for (String option : optionsOf(code)) {
+      seed = option.matches("seed=\\d+") ? Long.parseUnsignedLong(option.split("=", 2)[1]) : seed;
+    }
     return new TorchSpec(
         code,
         "",
-        optionsOf(code).contains(FIRST_LAYOUT) ? OptionalLong.empty() : OptionalLong.of(0));
+        optionsOf(code).contains(FIRST_LAYOUT) ? OptionalLong.empty() : OptionalLong.of(seed));
+  }
+
+  /** Returns a name from which another process makes the module under the same seed. */
+  public String name() {
+    return seed.isEmpty()
+        ? code.toString()
+        : withOption(code, "seed=" + Long.toUnsignedString(seed.getAsLong()));
+  }
+
+  private static String withOption(PythonCode code, String option) {
+    return code + (code.options().isEmpty() ? "?" : "&") + option;
   }
 
   /**
@@ -70,9 +85,7 @@ public record TorchSpec(PythonCode code, String savedLabels, OptionalLong seed)
         || parse(name).seed.isEmpty()) {
       return name;
     }
-    PythonCode code = PythonCode.parse(name);
-    String options = code.options().isEmpty() ? FIRST_LAYOUT : code.options() + "&" + FIRST_LAYOUT;
-    return new PythonCode(code.file(), code.name(), options).toString();
+    return withOption(PythonCode.parse(name), FIRST_LAYOUT);
   }
 
   /** Has no effect on a model of release 0.8. */

@@ -8,7 +8,6 @@ import dev.starling.params.ParameterVector;
 import dev.starling.python.PythonException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -21,12 +20,11 @@ public final class ModuleChecks {
   /**
    * Checks a new run on one batch of its training set.
    *
-   * @return a warning about state that the saved model will lack
    * @throws RuntimeException with the cause, if the run would not train as PyTorch does
    */
-  public static Optional<String> beforeTraining(RunAssembly assembly) {
+  public static void beforeTraining(RunAssembly assembly) {
     if (!(assembly.model() instanceof TorchSpec spec)) {
-      return Optional.empty();
+      return;
     }
     try (Workspace workspace = assembly.newWorkspace();
         ParameterVector theta = ParameterVector.allocate(workspace.parameters())) {
@@ -34,10 +32,9 @@ public final class ModuleChecks {
       long seed = spec.seed().orElse(0);
       requireOwnStarts(assembly.description(), model, theta, seed);
       model.initialise(theta, seed);
-      Optional<String> warning =
-          model.checkTraining(theta, firstBatch(workspace, assembly.data().train()));
+
+      model.checkTraining(theta, batchOf(workspace, assembly.data().train()));
       requireSmallestBatch(assembly, workspace, theta);
-      return warning;
     }
   }
 
@@ -51,14 +48,15 @@ public final class ModuleChecks {
         ParameterVector theta = ParameterVector.allocate(saved.length)) {
       theta.copyFrom(saved);
       ((TorchModel) workspace.model())
-          .checkExport(theta, firstBatch(workspace, assembly.data().test()), stateDict);
+          .checkExport(theta, batchOf(workspace, assembly.data().test()), stateDict);
     }
   }
 
-  private static Batch firstBatch(Workspace workspace, DataSet rows) {
+  private static Batch batchOf(Workspace workspace, DataSet rows) {
     Batch batch = workspace.batch();
     batch.clear();
-    batch.addRange(rows, 0, Math.min(workspace.batchSize(), rows.size()));
+    DataSet sample = rows.sample(workspace.batchSize());
+    batch.addRange(sample, 0, sample.size());
     return batch;
   }
 

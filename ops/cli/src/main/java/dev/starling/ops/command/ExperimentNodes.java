@@ -86,7 +86,7 @@ final class ExperimentNodes implements RealTrials.Nodes, AutoCloseable {
       asked = asked.withData(asked.data().withSender(client.address()));
     }
     RunAssembly assembly = RunAssembly.open(asked);
-    ModuleChecks.beforeTraining(assembly).ifPresent(console::warn);
+    ModuleChecks.beforeTraining(assembly);
     RunDescription run = assembly.description();
     RunResult result = follow(run, reports);
     if (result.end() == RunEnd.STOPPED || !result.membershipEvents().departures().isEmpty()) {

@@ -229,9 +229,7 @@ final class FollowedRun implements AutoCloseable {
               console,
               request.quiet(),
               "scoring the test set",
-              () ->
-                  ShardedScores.of(
-                      assembly.description(), assembly.embeddings(), learner, theta, workers)));
+              () -> ShardedScores.of(assembly, learner, theta, workers)));
     } catch (DataException error) {
       console.warn("the test scores are those of a sample: " + error.getMessage());
       return Optional.empty();

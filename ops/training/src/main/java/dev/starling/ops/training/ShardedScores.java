@@ -2,12 +2,12 @@ package dev.starling.ops.training;
 
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.measure.LearnerScore;
-import dev.starling.model.ColumnEmbedding;
+import dev.starling.model.TorchSpec;
+import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.shard.TableTask;
 import dev.starling.run.shard.TableWorkers;
 import dev.starling.run.shard.TestPredictions;
-import java.util.List;
 
 /**
  * Scores a run on all test rows of a sharded table. Only the saved model sees them all. Another
@@ -16,12 +16,10 @@ import java.util.List;
  */
 record ShardedScores(int savedLearner, TestPredictions predictions) {
   static ShardedScores of(
-      RunDescription run,
-      List<ColumnEmbedding> embeddings,
-      int savedLearner,
-      float[] theta,
-      TableWorkers workers) {
-    TableTask.Predict task = new TableTask.Predict(run.model(), embeddings, theta);
+      RunAssembly assembly, int savedLearner, float[] theta, TableWorkers workers) {
+    RunDescription run = assembly.description();
+    String model = assembly.model() instanceof TorchSpec module ? module.name() : run.model();
+    TableTask.Predict task = new TableTask.Predict(model, assembly.embeddings(), theta);
     return new ShardedScores(
         savedLearner,
         TestPredictions.collect(

@@ -155,7 +155,7 @@ public final class TrainingRun {
             : TrainedData.openAsStartModelDid(run, opener);
     requireClassesToReachAnAccuracy(assembly);
     if (!request.isResumed()) {
-      ModuleChecks.beforeTraining(assembly).ifPresent(console::warn);
+      ModuleChecks.beforeTraining(assembly);
     }
     return assembly;
   }
