@@ -151,7 +151,8 @@ class Check:
         for tensor in registered:
             values = converted(tensor.data, self._recipe.device)
             # Dropout draws its mask in the order of memory, which is row-major in θ.
-            tensor.data = values.contiguous() if is_dense(values) and id(tensor) not in sharing else values
+            is_free = is_dense(values) and id(tensor) not in sharing
+            tensor.data = values.reshape(-1).view(values.shape) if is_free else values
         for alias in aliases:
             alias.tensor.data = alias.view_of(alias.owner.data)
         return instance

@@ -256,7 +256,7 @@ class Projected(nn.Linear):
 
 
 def channels_last(outputs):
-    return nn.Sequential(nn.Unflatten(1, (4, 2, 2)), nn.Conv2d(4, 8, 2, padding=1), nn.Dropout(0.2), nn.Flatten(),
+    return nn.Sequential(nn.Unflatten(1, (1, 4, 4)), nn.Conv2d(1, 8, 2), nn.Dropout(0.2), nn.Flatten(),
                          nn.Linear(72, outputs)).to(memory_format=torch.channels_last)
 
 
