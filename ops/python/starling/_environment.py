@@ -127,6 +127,12 @@ def is_first_rank(variables: Mapping[str, str]) -> bool:
             and _count(variables, "RANK" if job.launcher == "torchrun" else "SLURM_PROCID") == 0)
 
 
+def awaits_whole_job(variables: Mapping[str, str], min_members: int | None, ranks: int) -> bool:
+    """Returns whether no member of a launcher's job can train before all have joined."""
+    job = _torchrun_job(variables) or _slurm_job(variables)
+    return job is not None and (min_members or 1) >= job.processes * local_size(variables) // ranks
+
+
 def restarts(variables: Mapping[str, str]) -> int:
     return _count(variables, "STARLING_RESTARTS") or 0
 

@@ -8,7 +8,7 @@ import sys
 from typing import TYPE_CHECKING, Any, Iterable, Literal, Mapping, NoReturn, Sequence
 
 from . import _adam_correction, _outer_gain
-from ._environment import is_first_rank, with_defaults
+from ._environment import awaits_whole_job, is_first_rank, with_defaults
 from ._errors import StarlingError
 from ._exclusion import Exclusion
 from ._job_record import MemberRecord
@@ -236,7 +236,8 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
                     "replace=False to keep both", group)
         earlier.leave()
         earlier._leave_reason = "after a later join has replaced this member: pass replace=False to that join"
-    origin = origin_of(age, observer.load_signs, is_first_rank(os.environ), (min_members or 1) > 1, next(_JOINS) == 0)
+    is_awaited = awaits_whole_job(os.environ, min_members, ranks.count if ranks else 1)
+    origin = origin_of(age, observer.load_signs, is_first_rank(os.environ), is_awaited, next(_JOINS) == 0)
     start = functools.partial(_start, parameters, observer, directory, progress, origin, gain, {
         "group": group, "nodes": nodes, "bind": bind, "min_members": min_members, "join_timeout": join_timeout,
         "staleness_target": staleness_target, "equal_weight": bool(equal_weight) or None,

@@ -65,6 +65,9 @@ def test_rank_0_wins_a_tie_if_it_is_awaited_and_tells_its_start_in_its_first_joi
     assert fresh < awaited < words(1, loaded(network()), 2)[0]
     assert never == 0 < since_ms < 1000 * time.time()
     assert words(0, network(), 1) == (fresh, 0)
+    # Two other ranks could have trained meanwhile.
+    monkeypatch.setenv(size_name, "3")
+    assert words(0, network(), 2) == (fresh, 0)
 
 
 def step(model, optimizer):

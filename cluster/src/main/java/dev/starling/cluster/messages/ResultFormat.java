@@ -36,7 +36,8 @@ public record ResultFormat(ActorSystem<?> system) {
    * For each component that a stored record has gained since release 0.8, its value in the results
    * that lack it. The key is the class without its package, a dot and the component.
    */
-  private static final Map<String, Object> ADDED = Map.of("NodeDeparture.stoppedBy", "", "RunDescription$Data.extendsKnots", false);
+  private static final Map<String, Object> ADDED =
+      Map.of("NodeDeparture.stoppedBy", "", "RunDescription$Data.extendsKnots", false);
 
   private static final Map<String, List<String>> POSITIONS =
       Map.of("CounterTotals.counts", CounterTotals.names());

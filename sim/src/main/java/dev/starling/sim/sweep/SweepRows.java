@@ -104,11 +104,6 @@ public final class SweepRows {
     log.replace(rows.values().stream().map(SweepRow::cells).toList());
   }
 
-  /** Returns whether no run has been made yet. */
-  public boolean isEmpty() {
-    return rows.isEmpty();
-  }
-
   Path directory() {
     return log.file().toAbsolutePath().getParent();
   }

@@ -48,11 +48,11 @@ public final class ExperimentRun {
     Check.argument(jobs >= 1, "jobs must be at least 1, was %s", jobs);
     try {
       Files.createDirectories(directory);
-      SweepRows log = SweepRows.open(directory, planned, Versions.starling());
-      if (log.isEmpty()) {
+      if (!Files.exists(directory.resolve(SweepRows.FILE))) {
         // An experiment that an earlier release has begun goes on, with a warning.
         IneffectiveKeys.requireRatesInEffect(planned);
       }
+      SweepRows log = SweepRows.open(directory, planned, Versions.starling());
       List<String> ignored = IneffectiveKeys.beforeRuns(planned);
       ignored.forEach(listener::onWarning);
       SweepRunner.run(planned, log, jobs, listener);

@@ -76,10 +76,12 @@ class MisleadingSweepTest {
         "sweep.gossip={rate=5, staleness-target=[1, 2]}",
         "arms=[{label=a}, {label=b, gossip {rate=5, capacity=law}}]"
       })
-  void shouldRefuseARateThatTheLawOverrides(String set) {
+  void shouldRefuseARateThatTheLawOverrides(String set) throws Exception {
     assertThatThrownBy(() -> run(1, set))
         .isInstanceOf(RunConfigException.class)
         .hasMessageContaining("gossip.rate = 5 has no effect: gossip.capacity is law");
+    // The refusal has left no columns that the corrected sweep would have to match.
+    assertThat(run(1, "sweep.gossip.rate=5")).isNotEmpty();
   }
 
   @Test
