@@ -4,6 +4,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DatasetReference;
 import dev.starling.data.SparseRows;
 import dev.starling.params.ParameterVector;
+import java.nio.file.Path;
 import java.util.Arrays;
 import org.agrona.CloseHelper;
 
@@ -202,8 +203,13 @@ public final class Batch implements AutoCloseable {
   }
 
   /** Returns the {@link DataSet#dataset} of the rows; null if there is none. */
-  public DatasetReference dataset() {
+  DatasetReference dataset() {
     return source == null ? null : source.dataset();
+  }
+
+  /** Returns the file that holds the samples of Python data; null for other data. */
+  public Path datasetFile() {
+    return dataset() == null ? null : dataset().file();
   }
 
   /** Returns the sparse matrix that all rows come from; null if the batch is dense. */
