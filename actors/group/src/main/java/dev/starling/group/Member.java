@@ -147,7 +147,13 @@ public final class Member implements AutoCloseable {
 
   /** Counts slots and not members, so that the ranks are distinct when the trainers start. */
   private boolean mayStart() {
-    int members = Long.bitCount(peers.joined() | 1L << learner.id());
+    long slots = peers.joined();
+    for (long rest = slots; rest != 0; rest &= rest - 1) {
+      if (lifecycle.isAboutToRejoin(peers.at(Long.numberOfTrailingZeros(rest)))) {
+        slots &= ~Long.lowestOneBit(rest);
+      }
+    }
+    int members = Long.bitCount(slots | 1L << learner.id());
     return shared.get(HeaderWord.JOINED) != 0
         || (members >= settings.minMembers()
             && peers.view().peers().stream().noneMatch(lifecycle::isSupersededBy));

@@ -115,6 +115,7 @@ final class MemberLifecycle {
         phase,
         slot,
         incarnation,
+        shared.get(HeaderWord.JOINED) != 0,
         health.isDiverged(),
         isExchanging,
         shared.isResting(),
@@ -152,6 +153,11 @@ final class MemberLifecycle {
   /** Whether this member's model, or its mean, would set the peer back. */
   boolean isSupersededBy(Peer peer) {
     return peer.hasModel() && precedence.supersedes(peer);
+  }
+
+  /** Whether a peer that waits for more members will join again, to copy this member's model. */
+  boolean isAboutToRejoin(Peer peer) {
+    return !peer.state().hasStarted() && precedence.isAheadOfOtherOrigin(peer);
   }
 
   /** Whether θ is, at this moment, the model that the request asks for. */

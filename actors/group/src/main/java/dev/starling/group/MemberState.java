@@ -5,6 +5,7 @@ package dev.starling.group;
  *
  * @param slot −1 while searching
  * @param incarnation the random tag of this claim of the slot
+ * @param hasStarted whether the trainer has been let go, and no longer waits for more members
  * @param isExchanging whether the member answers requests for an exchange
  * @param isResting whether the member has made no step since its last consensus
  * @param stepsBefore the members' mean step count when the member joined
@@ -15,6 +16,7 @@ public record MemberState(
     Phase phase,
     int slot,
     int incarnation,
+    boolean hasStarted,
     boolean isDiverged,
     boolean isExchanging,
     boolean isResting,

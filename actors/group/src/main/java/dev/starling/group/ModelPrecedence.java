@@ -207,6 +207,11 @@ final class ModelPrecedence {
     return !peer.state().origin().isLike(Origin.of(shared));
   }
 
+  /** Whether the peer must copy this member's model, because of their origins. */
+  boolean isAheadOfOtherOrigin(Peer peer) {
+    return isOfOtherOrigin(peer) && leadOf(peer) < 0;
+  }
+
   private boolean isAhead(Peer peer) {
     return !peer.state().isDiverged() && leadOf(peer) > leadAllowed(peer);
   }

@@ -94,6 +94,7 @@ class PeerSpeedsTest {
             Phase.TRAINING,
             1,
             1,
+            true,
             false,
             true,
             false,

@@ -42,6 +42,20 @@ class LoadedWeightsTest {
     }
   }
 
+  @ParameterizedTest(name = "with a checkpoint of {0} steps")
+  @ValueSource(longs = {0, 300})
+  void shouldStartALateLoaderOnlyWhenTheMemberThatItWaitsForHasItsWeights(long age) {
+    VirtualMember fresh = start(0, 2, 0);
+    fixture.runFor(10);
+    VirtualMember loaded = start(1, 2, 1);
+    loaded.shared().set(HeaderWord.RESUMED_AGE, age);
+
+    fixture.runUntil(loaded::hasJoined);
+
+    assertThat(fresh.hasJoined()).isTrue();
+    assertThat(fresh.parameters()).containsExactly(0, 1);
+  }
+
   @Test
   void shouldPreferACheckpointToLoadedWeightsAndTheSeniorOfEqualScores() {
     List<VirtualMember> loaded = List.of(start(0, 3, 1), start(1, 3, 5), start(2, 3, 5));

@@ -62,6 +62,7 @@ class MisfitTest {
             phase,
             -1,
             0,
+            true,
             false,
             false,
             false,
