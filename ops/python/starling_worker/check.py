@@ -52,8 +52,8 @@ class Check:
         ours, scores = self._values_of_replica(), self._scores_of_replica()
         if (self._replica.objective.takes_probabilities and not leave_unit_interval(scores)
                 and self._replica.returns_probabilities.get(False) is False and self._recipe.classes):
-            raise Refusal(f"the loss takes the outputs of {self._recipe.name} for probabilities, but other parameters"
-                          " carry them out of [0, 1], as logits: end the module with a sigmoid, or with clamp(0, 1)")
+            raise Refusal(f"the loss takes the outputs of {self._recipe.name} for probabilities, but nothing keeps them"
+                          " between 0 and 1: end the module with a sigmoid, or use BCEWithLogitsLoss")
         if not math.isfinite(rate):
             return
         try:

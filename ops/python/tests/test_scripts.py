@@ -374,5 +374,5 @@ def test_an_experiment_resumes_with_the_same_python_code_and_refuses_other_code(
         rows("file", "python:net.py:make", 2)
 
     rows("object", lambda: torch.nn.Linear(64, 10), 1)
-    with pytest.raises(starling.StarlingError, match="other settings or code"):
+    with pytest.raises(starling.StarlingError, match="other settings, data or code"):
         rows("object", lambda: torch.nn.Linear(64, 10, bias=False), 1)

@@ -27,7 +27,7 @@ public final class SweepRows {
   public static final String FILE = "rows.csv";
 
   private static final String FOREIGN =
-      "belongs to another experiment, or to other settings or code of this one";
+      "belongs to another experiment, or to other settings, data or code of this one";
 
   private final CsvLog log;
   private final Experiment experiment;
