@@ -132,7 +132,7 @@ final class LocalTraining implements AutoCloseable {
       }
     }
     averaging.endStep(theta, endsUpdate);
-    if (averaging != Averaging.NONE && task.hasOwnParameters()) {
+    if (!averaging.equals(Averaging.NONE) && task.hasOwnParameters()) {
       // An average of a counter or a flag is no value that the model ever had.
       putBackOwn(theta);
     }
