@@ -83,7 +83,7 @@ class Sharing(NamedTuple):
     """How some tensors share memory, by their indices.
 
     Attributes:
-        owners: for each tensor that lies in the memory of another one, that other one, which has no gaps.
+        owners: for each tensor that lies in the memory of another one, the tensor whose dense memory it is.
         overlaps: the pairs that overlap only in part.
     """
 
