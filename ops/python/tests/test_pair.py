@@ -155,8 +155,14 @@ def test_a_member_with_other_frozen_parameters_is_refused_and_keeps_its_model(pa
     other, untouched = Trainer(seed=3), Trainer(seed=3)
     for trainer in (other, untouched):
         trainer.model.frozen.bias.data[0] += 1
+
+    def join():
+        # On an overloaded machine, the search may end before a member has answered.
+        with starling.join(other.model, other.optimizer, replace=False, **pair.group) as alone:
+            assert alone.size == 1
+
     with pytest.raises(starling.StarlingError, match="frozen.bias"):
-        starling.join(other.model, other.optimizer, replace=False, **pair.group)
+        until(lambda: False, join)
     other.step()
     untouched.step()
     assert differing(other.model, untouched.model) == set()
