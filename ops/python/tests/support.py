@@ -4,6 +4,8 @@ import time
 import torch
 from torch import nn
 
+import starling
+
 TIMEOUT_SECONDS = 120
 
 
@@ -66,6 +68,15 @@ def until(condition, *actions):
         for action in actions:
             action()
         time.sleep(0.01)
+
+
+def join_until_refused(*arguments, **keywords):
+    """On an overloaded machine, a search may end before any member has answered. The joiner is then alone."""
+    def join():
+        with starling.join(*arguments, replace=False, **keywords) as member:
+            assert member.size == 1
+
+    until(lambda: False, join)
 
 
 def has_ended(pid):

@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 import numpy as np
 import pytest
 import torch
-from support import TIMEOUT_SECONDS, Trainer, differing, until, warnings_in
+from support import TIMEOUT_SECONDS, Trainer, differing, join_until_refused, until, warnings_in
 from torch import nn
 
 import starling
@@ -272,11 +272,11 @@ def test_a_newcomer_and_the_final_mean_take_the_weights_and_a_member_without_the
         members = list(pool.map(lambda model: join(model, min_members=2, state={"progress": 600}), models[:2]))
         for member, model in zip(members, models):
             shift(member, model, 1)  # The extrapolation is now 2.
-        refused = pool.submit(join, copy.deepcopy(models[2]), outer_gain=False)
-        members.append(join(models[2]))
+        members.append(join(models[2], min_members=3))
         assert models[2][0].tolist() == pytest.approx([1] * 16, abs=0.1)
+        other = copy.deepcopy(models[2])
         with pytest.raises(starling.StarlingError, match="has the outer gain on, unlike this member"):
-            refused.result()
+            join_until_refused(other, torch.optim.SGD(other.parameters(), 0), outer_gain=False, **group)
 
         # The mean of the weights is 2, and that of the extrapolations 5.3. An exchange that breaks off shifts it.
         until(lambda: all(member.size == 3 for member in members))

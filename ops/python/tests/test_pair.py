@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 import torch
 from conftest import new_group
-from support import TIMEOUT_SECONDS, Trainer, differing, until
+from support import TIMEOUT_SECONDS, Trainer, differing, join_until_refused, until
 
 import starling
 from starling import _shared_file as header
@@ -155,14 +155,8 @@ def test_a_member_with_other_frozen_parameters_is_refused_and_keeps_its_model(pa
     other, untouched = Trainer(seed=3), Trainer(seed=3)
     for trainer in (other, untouched):
         trainer.model.frozen.bias.data[0] += 1
-
-    def join():
-        # On an overloaded machine, the search may end before a member has answered.
-        with starling.join(other.model, other.optimizer, replace=False, **pair.group) as alone:
-            assert alone.size == 1
-
     with pytest.raises(starling.StarlingError, match="frozen.bias"):
-        until(lambda: False, join)
+        join_until_refused(other.model, other.optimizer, **pair.group)
     other.step()
     untouched.step()
     assert differing(other.model, untouched.model) == set()
