@@ -27,11 +27,13 @@ def test_the_gpt_learns(example, group):
     assert float(re.search(r"validation loss ([\d.]+), mean of 1 models", output)[1]) < 3.6
 
 
+@pytest.mark.long
 def test_the_resnet_learns(example, group):
     output = example("resnet.py", "--epochs", "1", "--bind", group["bind"])
     assert float(re.search(r"test accuracy ([\d.]+)", output)[1]) > 0.3
 
 
+@pytest.mark.long
 def test_the_comparison_runs_every_method_and_large_batch_equals_ddp(example):
     methods = ["ddp", "large-batch", "powersgd", "post-local,period=2", "diloco,period=2", "starling"]
     output = example("compare.py", "--steps", "30", "--width", "16", *methods)
@@ -44,6 +46,7 @@ def test_the_comparison_runs_every_method_and_large_batch_equals_ddp(example):
     assert losses["large-batch"] == pytest.approx(losses["ddp"], abs=0.001)
 
 
+@pytest.mark.long
 def test_the_restart_benchmark_compares_equal_tokens_after_the_same_kill(example):
     output = example("restart.py", "killed", "ddp", "--members", "2", "--kills", "1", "--steps", "60", "--width", "16",
                      "--checkpoint-steps", "10")

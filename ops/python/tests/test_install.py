@@ -110,6 +110,7 @@ def test_a_wheel_that_must_have_the_node_is_not_built_without_a_jdk(tree, withou
     assert not list(tmp_path.glob("*.whl"))
 
 
+@pytest.mark.long
 def test_the_wheel_from_a_git_url_trains_in_a_fresh_environment_without_java(tree, without_java, tmp_path, group):
     target = Path(os.environ.get("STARLING_HOME") or SOURCE.parents[1], "ops", "target")
     if not (target / "starling-ops.jar").exists():

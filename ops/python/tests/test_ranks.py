@@ -99,7 +99,8 @@ def uneven():
 
 
 @pytest.mark.parametrize("kind", KINDS)
-@pytest.mark.parametrize("optimizers, gain", [(1, False), (2, False), (2, True)])
+@pytest.mark.parametrize("optimizers, gain", [
+    pytest.param(1, False, marks=pytest.mark.long), pytest.param(2, False, marks=pytest.mark.long), (2, True)])
 def test_three_ranks_follow_random_records_as_one_process_does(on_ranks, fake, monkeypatch, kind, optimizers, gain):
     monkeypatch.setattr("starling._member.Member._silent_seconds", lambda _: 0)
     monkeypatch.setattr("starling._rank_parameters.BUFFER_BYTES", 4 * 48)
@@ -288,7 +289,7 @@ def test_ranks_that_disagree_raise_an_error_instead_of_waiting(on_ranks, fake, m
         assert re.search(message, error) if message else error is None
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", [KINDS[0], *(pytest.param(kind, marks=pytest.mark.long) for kind in KINDS[1:])])
 def test_two_machines_of_two_ranks_end_with_one_model_that_is_better_than_one_machines(on_ranks, group, kind):
     """The labels are noise, so the best weights are 0. The variance of SGD halves if the batch doubles."""
     def work(machine, rank):
@@ -322,6 +323,7 @@ def test_two_machines_of_two_ranks_end_with_one_model_that_is_better_than_one_ma
 
 
 @pytest.mark.skipif(not HAS_FSDP2, reason="platform: the torchrun of PyTorch 1.13 has a fixed port")
+@pytest.mark.long
 def test_the_example_learns_under_torchrun(group):
     examples = Path(__file__).parents[1] / "examples"
     output = subprocess.run(

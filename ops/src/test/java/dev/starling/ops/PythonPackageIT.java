@@ -40,6 +40,17 @@ class PythonPackageIT {
   }
 
   @Test
+  @Tag("long")
+  void shouldPassTheLongTestsOfBothShards() throws IOException, InterruptedException {
+    assumeFalse(Pytest.CURRENT.isEmpty(), "STARLING_TEST_PYTHON is not set");
+
+    Installation.Answer answer =
+        new Pytest(Pytest.CURRENT, folder).test("long", List.of("-m", "long"));
+
+    assertThat(answer.code()).as(answer.text()).isZero();
+  }
+
+  @Test
   void shouldWorkWithTheSystemsPyTorch() throws IOException, InterruptedException {
     // Debian's setuptools fails to import after pip.
     assumeTrue(

@@ -116,9 +116,19 @@ class TorchParityTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "tied")
-  @MethodSource({"unusualModules", "modelsOfLibraries"})
+  @ValueSource(strings = {"tied", "merging", "observing", "one_probability", "lora"})
   void shouldSaveAModelThatGivesTheReportedLoss(String name) throws IOException {
+    requireReportedLoss(name);
+  }
+
+  @ParameterizedTest
+  @Tag("long")
+  @MethodSource({"unusualModules", "modelsOfLibraries"})
+  void shouldSaveEveryModelSoThatItGivesTheReportedLoss(String name) throws IOException {
+    requireReportedLoss(name);
+  }
+
+  private static void requireReportedLoss(String name) throws IOException {
     simulate(name, "", "--learners 4 --updates 5 --lr 0.05");
     Capture evaluated =
         starling("evaluate %s --format json --trust-code".formatted(folder.resolve(name)));
