@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -103,13 +104,7 @@ final class LanCluster implements AutoCloseable {
   /** Starts a node that binds {@code address}, with further options. */
   LanJvm start(int machine, String address, String... options) {
     long beganNs = SystemNanoClock.INSTANCE.nanoTime();
-    List<String> arguments =
-        new ArrayList<>(List.of("node", "--name", nodeName(machine), "--cluster-name", name));
-    arguments.addAll(List.of("--bind", address, "--lanes", "1"));
-    arguments.addAll(List.of(options));
-    arguments.addAll(List.of("--aeron-directory", shared.toString()));
-    nodes.keySet().forEach(other -> arguments.addAll(List.of("--join", lan.address(other))));
-    LanJvm node = jvm(machine, "node", arguments);
+    LanJvm node = launch(machine, address, nodes.keySet(), List.of(options));
     node.awaitWord("submit a run with", START_SECONDS);
     nodes.put(machine, node);
     // The media driver of one that was killed here keeps the port for some seconds.
@@ -117,6 +112,26 @@ final class LanCluster implements AutoCloseable {
       slowestStartNs = Math.max(slowestStartNs, SystemNanoClock.INSTANCE.nanoTime() - beganNs);
     }
     return node;
+  }
+
+  /** Starts nodes at once, each with its own cache and with the list {@code seeds}. */
+  void startTogether(List<Integer> machines, List<Integer> seeds) {
+    for (int machine : machines) {
+      List<String> cache = List.of("--data-cache", logs.resolve("cache-" + machine).toString());
+      nodes.put(machine, launch(machine, lan.address(machine), seeds, cache));
+    }
+    machines.forEach(machine -> node(machine).awaitWord("submit a run with", 2 * START_SECONDS));
+  }
+
+  private LanJvm launch(
+      int machine, String address, Collection<Integer> seeds, List<String> options) {
+    List<String> arguments =
+        new ArrayList<>(List.of("node", "--name", nodeName(machine), "--cluster-name", name));
+    arguments.addAll(List.of("--bind", address, "--lanes", "1"));
+    arguments.addAll(options);
+    arguments.addAll(List.of("--aeron-directory", shared.toString()));
+    seeds.forEach(seed -> arguments.addAll(List.of("--join", lan.address(seed))));
+    return jvm(machine, "node", arguments);
   }
 
   /**
@@ -223,6 +238,13 @@ final class LanCluster implements AutoCloseable {
     return new LanRun(jvm(desk, "train", arguments), directory);
   }
 
+  /** Starts a command at the desk, by way of the oldest node. */
+  LanJvm ask(String command) {
+    List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
+    words.addAll(List.of("--cluster", lan.address(oldest()), "--cluster-name", name));
+    return jvm(desk, words.getFirst(), words);
+  }
+
   /** Returns the output of {@code starling status} at the node of {@code machine}. */
   String status(int machine) {
     LanJvm status =
@@ -246,20 +268,17 @@ final class LanCluster implements AutoCloseable {
 
   /** Ends the run, not the cluster. */
   void stopRun() {
-    stop(List.of());
+    stop("stop");
   }
 
-  private void stop(List<String> more) {
-    List<String> words = new ArrayList<>(List.of("stop", "--cluster", lan.address(oldest())));
-    words.addAll(List.of("--cluster-name", name));
-    words.addAll(more);
-    LanJvm stop = jvm(desk, "stop", words);
+  private void stop(String command) {
+    LanJvm stop = ask(command);
     assertThat(stop.awaitEnd(ASK_SECONDS)).as(stop.log()).isZero();
   }
 
   /** Ends the cluster as people do. */
   void stop() {
-    stop(List.of("--all-nodes"));
+    stop("stop --all-nodes");
     for (LanJvm node : nodes.values()) {
       assertThat(node.awaitEnd(ASK_SECONDS)).as(node.log()).isZero();
     }

@@ -3,6 +3,7 @@ package dev.starling.ops.lan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.ops.StarlingJvm;
+import dev.starling.python.PythonWorker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,9 @@ import org.agrona.concurrent.SystemNanoClock;
 
 /** A {@code starling} on a machine of a {@link Lan}, and its log. Used by one thread. */
 final class LanJvm implements AutoCloseable {
+  /** An interpreter with NumPy and PyTorch; empty if there is none. */
+  static final String PYTHON = System.getenv().getOrDefault("STARLING_TEST_PYTHON", "");
+
   private static final long POLL_MS = 50;
   private static final long MAX_DYING_SECONDS = 60;
 
@@ -39,6 +43,9 @@ final class LanJvm implements AutoCloseable {
     List<String> command =
         StarlingJvm.command("-Xmx" + heapMegabytes + "m", "-Djava.awt.headless=true");
     command.addAll(arguments);
+    if (!PYTHON.isEmpty()) {
+      command.add(1, "-D" + PythonWorker.PROPERTY + "=" + PYTHON);
+    }
     try {
       Process process =
           new ProcessBuilder(lan.on(machine, command))
