@@ -42,6 +42,12 @@ final class EvaluatedModels implements AutoCloseable {
     return whole;
   }
 
+  /** Like {@link #of}, but returns null unless the learner is present and has a sound model. */
+  ParameterVector usable(int id) {
+    Learner learner = cluster.learner(id);
+    return learner != null && learner.state().isActive() ? of(learner) : null;
+  }
+
   @Override
   public void close() {
     CloseHelper.close(whole);

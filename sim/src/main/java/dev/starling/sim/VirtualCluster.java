@@ -182,9 +182,9 @@ public final class VirtualCluster implements AutoCloseable {
     haltWhenFinished = true;
   }
 
-  /** Calls {@code action} after each step of a learner, in zero virtual time. */
+  /** Also calls {@code action} after each step of a learner, in zero virtual time. */
   void afterEachStep(Consumer<VirtualSlot> action) {
-    afterStep = action;
+    afterStep = afterStep.andThen(action);
   }
 
   void onStepped(VirtualSlot slot) {

@@ -14,6 +14,7 @@ import dev.starling.measure.ScoredModels;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.ReportAggregator;
 import dev.starling.model.Evaluation;
+import dev.starling.params.ParameterVector;
 import dev.starling.privacy.StepAccount;
 import dev.starling.run.ChurnOptions;
 import dev.starling.run.LearnerSource;
@@ -30,6 +31,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -113,6 +115,8 @@ public final class VirtualRun {
     }
     listener.onPlaced(cluster);
     scoring.begin(statistics.annealQuorum());
+    IntFunction<ParameterVector> usable = models::usable;
+    cluster.afterEachStep(slot -> listener.onStepped(usable));
     cluster.start();
     RunEnd exit = null;
     long evaluationNs = Math.max(1, VirtualTime.nanos(run.measuring().evaluationSeconds()));

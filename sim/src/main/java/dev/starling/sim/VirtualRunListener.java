@@ -4,7 +4,9 @@ import dev.starling.learning.Learner;
 import dev.starling.measure.LastLearners;
 import dev.starling.measure.LearnerScore;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.params.ParameterVector;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /** Observes a simulation, on the thread that runs it. All callbacks do nothing by default. */
 public interface VirtualRunListener {
@@ -26,6 +28,14 @@ public interface VirtualRunListener {
 
   /** Called with the validation scores behind each metrics row; must only read. */
   default void onScored(VirtualCluster cluster, List<LearnerScore> scores) {}
+
+  /**
+   * Called after each step of a learner; must only read.
+   *
+   * @param models returns a learner's whole model, valid until its next call; null if the learner
+   *     is absent, has diverged or waits for a model
+   */
+  default void onStepped(IntFunction<ParameterVector> models) {}
 
   /** Called with the stragglers just before each {@link #onRow}. */
   default void onLast(LastLearners last) {}

@@ -7,6 +7,7 @@ import dev.starling.ops.training.Trainer;
 import dev.starling.ops.training.VirtualTrainer;
 import dev.starling.sim.VirtualOptions;
 import dev.starling.sim.VirtualOptionsReader;
+import org.agrona.concurrent.SystemNanoClock;
 import picocli.CommandLine.Command;
 
 /** {@code starling simulate}: runs the same training as {@code train}, but in virtual time. */
@@ -48,7 +49,8 @@ public final class SimulateCommand extends TrainingCommand {
         "--resume does not apply to starling simulate; to repeat a simulated run, use starling replay");
     TrainRequest request = options.request(console, RunCommand.SIMULATE);
     VirtualOptions virtual = VirtualOptionsReader.read(request.config().virtual(), request.run());
-    Trainer trainer = new VirtualTrainer(request, virtual, console, interruption);
+    Trainer trainer =
+        new VirtualTrainer(request, virtual, console, interruption, SystemNanoClock.INSTANCE);
     return newRun(request, trainer).execute().number();
   }
 }

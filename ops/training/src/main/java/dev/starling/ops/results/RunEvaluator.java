@@ -7,6 +7,7 @@ import dev.starling.data.DataSplit;
 import dev.starling.keys.Keys;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.model.ModelSpec;
+import dev.starling.ops.process.Versions;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.shard.TestPredictions;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
@@ -108,10 +110,28 @@ public final class RunEvaluator {
               ? "training made the model clearly worse on the held-out rows, so the start model is saved; the learners' scores are those of models/. Add --set run.keep-best=off to save the trained model"
               : "the saved model is clearly worse than the start model on the held-out rows");
     }
+    recordRows(directory, NpyFile.read(directory.model()));
+  }
+
+  /**
+   * Records the data and the rows behind the models of a run in progress, so that a run that
+   * continues one of them holds out no row that it was trained on.
+   */
+  public void describeLatestModel(RunDirectory directory) {
+    directory.write(directory.versions(), Versions.text(run.seed()) + TrainedData.line(data));
+    recordRows(directory, new float[0]);
+  }
+
+  /**
+   * @param saved the model, which is only compared with the start model
+   */
+  private void recordRows(RunDirectory directory, float[] saved) {
     // Hashes would show who is in the data.
     if (!run.privacy().isEnabled()) {
-      trainedRows(NpyFile.read(directory.model()))
-          .ifPresent(rows -> directory.write(directory.trainedRows(), rows.toBytes()));
+      trainedRows(saved)
+          .ifPresentOrElse(
+              rows -> directory.write(directory.trainedRows(), rows.toBytes()),
+              () -> IoUtil.delete(directory.trainedRows().toFile(), true));
     }
   }
 

@@ -215,7 +215,7 @@ public final class TrainingRun {
         text.println(where());
       } else if (fault instanceof LostContactException lost && trainer.outlivesClient()) {
         tellHowToFollow(lost);
-      } else if (rows.isEmpty() && !request.isResumed()) {
+      } else if (rows.isEmpty() && !request.isResumed() && Files.notExists(directory.model())) {
         ResultFiles.discard(directory, fault);
       }
       if (interruption.isRequested() && fault instanceof RunFailedException) {

@@ -7,8 +7,10 @@ import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.Outcome;
+import dev.starling.ops.results.RunEvaluator;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.WorkProgress;
+import dev.starling.params.ParameterVector;
 import dev.starling.run.RunAssembly;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.sim.LearnerTimeline;
@@ -19,16 +21,33 @@ import dev.starling.sim.VirtualRun;
 import dev.starling.sim.VirtualRunListener;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import org.agrona.concurrent.NanoClock;
 
-/** Trains in virtual time, on the calling thread. Not thread-safe. */
+/**
+ * Trains in virtual time, on the calling thread. Not thread-safe.
+ *
+ * @param clock the real time, which decides only when the {@link LatestModels} are saved
+ */
 public record VirtualTrainer(
-    TrainRequest request, VirtualOptions options, Console console, Interruption interruption)
+    TrainRequest request,
+    VirtualOptions options,
+    Console console,
+    Interruption interruption,
+    NanoClock clock)
     implements Trainer {
 
   @Override
   public void train(
       RunAssembly assembly, RunDirectory directory, RunObserver rows, Consumer<Outcome> finished) {
     LearnerModels models = new LearnerModels(directory, request.run().stages());
+    LatestModels latest =
+        new LatestModels(
+            directory,
+            request.run().learners(),
+            () -> new RunEvaluator(assembly).describeLatestModel(directory),
+            console::warn,
+            clock);
     // The simulation polls for a stop request at each metrics row.
     interruption.note();
     try (TimelineOutput timeline =
@@ -53,6 +72,16 @@ public record VirtualTrainer(
                 }
 
                 @Override
+                public void onStepped(IntFunction<ParameterVector> current) {
+                  latest.poll(current);
+                }
+
+                @Override
+                public void onScored(VirtualCluster cluster, List<LearnerScore> scores) {
+                  latest.onScored(scores);
+                }
+
+                @Override
                 public void onLast(LastLearners last) {
                   rows.onLast(last);
                 }
@@ -73,7 +102,9 @@ public record VirtualTrainer(
                 }
               });
       finished.accept(Outcome.of(outcome));
-      models.finish(outcome.measured().validation(), request.average());
+      boolean hasModel =
+          models.finish(outcome.measured().validation(), request.average()).isPresent();
+      latest.removeOutdated(models.missing(request.run().learners()), hasModel);
     }
   }
 
