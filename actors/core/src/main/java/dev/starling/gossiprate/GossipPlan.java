@@ -32,6 +32,9 @@ public record GossipPlan(
   public static final GossipPlan NONE =
       new GossipPlan(1, 1, 0, 0, 1, Double.POSITIVE_INFINITY, new int[0]);
 
+  /** Like {@link #NONE}, but {@link #holdsBack}; for paced learners, which have no controller. */
+  public static final GossipPlan HOLD_BACK = NONE.withMaxRate(Double.MAX_VALUE);
+
   public GossipPlan {
     if (updateLength < 1
         || leadFactor < 1
@@ -67,6 +70,14 @@ public record GossipPlan(
   /** Returns whether the learners push only within their machine, which exchanges for them. */
   public boolean isLocal() {
     return isActive() && remotePushes == 0;
+  }
+
+  /**
+   * Returns whether the learners of a {@link ShortRun} wait for those that are behind. A plan that
+   * limits the pace says so, unless its pushes between machines are under the ordinary lead.
+   */
+  public boolean holdsBack() {
+    return Double.isFinite(maxRate) && remotePushes == 0;
   }
 
   public boolean isNeighbour(int learner) {

@@ -1,6 +1,7 @@
 package dev.starling.learning;
 
 import dev.starling.gossiprate.GossipPlan;
+import dev.starling.gossiprate.ShortRun;
 import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.settings.GossipSettings;
@@ -19,6 +20,10 @@ import java.util.function.IntPredicate;
  *
  * <p>updates. Other machines under a paired exchange may be steadily slower, so they count only
  * once they have fallen silent. Used by one thread.
+ *
+ * <p>In a {@link ShortRun} whose plan {@link GossipPlan#holdsBack holds back}, a learner also waits
+ * for other machines that are behind, or that it has not heard from yet. It then makes as many
+ * updates per second as its lead, so a run without a working link still ends within seconds.
  *
  * <p>A learner that trains in only some of its updates also waits if it is twice as far ahead of
  * any one peer; the oldest known version is about twice the expected age. Its other updates take no
@@ -61,10 +66,13 @@ final class StalenessBound {
 
   private static final int CAUTIOUS_LEADS = 64;
 
+  private static final long SECOND_NS = 1_000_000_000;
+
   private final VersionVector versions;
   private final LivePeers peers;
   private final IntPredicate isLive;
   private final IntPredicate isLiveNeighbour;
+  private final IntPredicate isLiveElsewhere;
   private final boolean hasUpdateLimit;
   private final boolean skipsUpdates;
   private final double versionAge;
@@ -74,6 +82,9 @@ final class StalenessBound {
 
   /** The allowed updates without a push, before the plan's factors; 0 for no bound. */
   private final long silentUpdates;
+
+  /** The allowed lead over other machines in a short run; 0 in any other run. */
+  private final long remoteLeadUpdates;
 
   private long updatesSincePush;
 
@@ -95,12 +106,15 @@ final class StalenessBound {
     this.peers = peers;
     isLive = peers::contains;
     isLiveNeighbour = learner -> plan.isNeighbour(learner) && peers.contains(learner);
+    isLiveElsewhere = learner -> !plan.isNeighbour(learner) && peers.contains(learner);
     hasUpdateLimit = settings.updates().limit() > 0;
     skipsUpdates = settings.objective().frequency() < 1;
     versionAge = versionAge(settings, topology.size(), mixingPeriod);
     // A diverged learner that stays out would hold up all others for good.
     int lead = settings.divergence().restartsFromPush() ? settings.updates().lead() : 0;
     leadUpdates = (int) Math.ceil(lead * versionAge);
+    long ownLimit = settings.updates().isLimitShared() ? 0 : settings.updates().limit();
+    remoteLeadUpdates = ShortRun.is(ownLimit) ? ShortRun.maxLead(ownLimit, versionAge) : 0;
     // Two updates without a push are common, so a small lead gets no second bound.
     boolean boundsSilence =
         lead > 2 * LEAD_PER_SILENCE
@@ -145,7 +159,20 @@ final class StalenessBound {
   }
 
   boolean isExceeded() {
-    return isEnabled() && (isExceeded(1) || arePeersSilent());
+    return isEnabled() && (isExceeded(1) || arePeersSilent() || isAheadInShortRun());
+  }
+
+  /** The only bound on a paced learner, whose clock would otherwise ignore a stalled machine. */
+  boolean isAheadInShortRun() {
+    return remoteLeadUpdates > 0
+        && isEnabled()
+        && plan.holdsBack()
+        && versions.isAheadOfManyOrUnheard(remoteLeadUpdates, isLiveElsewhere);
+  }
+
+  /** Returns the wait of a learner that {@link #isAheadInShortRun}. */
+  long shortRunWaitNs() {
+    return SECOND_NS / remoteLeadUpdates;
   }
 
   boolean arePeersSilent() {
@@ -164,7 +191,7 @@ final class StalenessBound {
     while (hasUpdateLimit && times * MIN_WAIT_NS < MAX_WAIT_NS && isExceeded(2 * times)) {
       times *= 2;
     }
-    return times * MIN_WAIT_NS;
+    return Math.max(times * MIN_WAIT_NS, isAheadInShortRun() ? shortRunWaitNs() : 0);
   }
 
   private boolean isExceeded(long times) {

@@ -18,7 +18,8 @@ import dev.starling.params.StateWriter;
  *   <li>for the link's bandwidth or the pace of the node's plan. No event ends this wait early.
  * </ul>
  *
- * <p>The first two apply only to a free-running learner. Used by one thread.
+ * <p>The first two apply only to a free-running learner, except that a paced one may wait for
+ * stragglers in a short run. Its schedule then moves by that wait. Used by one thread.
  */
 final class UpdateTimer {
   /**
@@ -48,6 +49,9 @@ final class UpdateTimer {
 
   /** The time up to which the updates so far have used the plan's pace. */
   private long pacedUntilNs = Long.MIN_VALUE;
+
+  /** When the update of a paced learner that waits for stragglers would have been due. */
+  private long scheduledNs;
 
   private boolean awaitsPush;
   private boolean awaitsStragglers;
@@ -93,7 +97,7 @@ final class UpdateTimer {
    */
   void next(boolean isPushBlocked, long allowedNs, long nowNs, LearnerEffects effects) {
     awaitsPush = isPushBlocked && !clock.isPaced();
-    awaitsStragglers = !clock.isPaced() && bound.isExceeded();
+    awaitsStragglers = isAhead();
     long dueNs = dueNs(nowNs);
     long notBeforeNs = gapNs == 0 ? allowedNs : Math.max(allowedNs, pace(nowNs));
     earliestNs = notBeforeNs > nowNs ? notBeforeNs : Long.MIN_VALUE;
@@ -121,9 +125,11 @@ final class UpdateTimer {
   /** Ends the wait for stragglers if a newly mixed model shows that they have caught up. */
   void onVersionsAdvanced(long nowNs, LearnerEffects effects) {
     bound.onPush();
-    if (awaitsStragglers && !bound.isExceeded()) {
+    if (awaitsStragglers && !isAhead()) {
       awaitsStragglers = false;
-      if (!awaitsPush) {
+      if (clock.isPaced()) {
+        wake(postpone(nowNs), effects);
+      } else if (!awaitsPush) {
         wake(nowNs, effects);
       }
     }
@@ -181,7 +187,22 @@ final class UpdateTimer {
     if (awaitsPush) {
       return nowNs + MAX_HOLD_NS;
     }
+    if (awaitsStragglers && clock.isPaced()) {
+      scheduledNs = Math.max(nowNs, clock.next(nowNs));
+      return postpone(scheduledNs + bound.shortRunWaitNs());
+    }
     return awaitsStragglers ? nowNs + bound.waitNs() : clock.next(nowNs);
+  }
+
+  private boolean isAhead() {
+    return clock.isPaced() ? bound.isAheadInShortRun() : bound.isExceeded();
+  }
+
+  /** Moves a paced learner's next update to {@code untilNs}, if later, and returns its time. */
+  private long postpone(long untilNs) {
+    long dueNs = Math.max(scheduledNs, untilNs);
+    clock.start(dueNs);
+    return dueNs;
   }
 
   /** Charges one update to the pace, a token bucket, and returns when the next one may start. */

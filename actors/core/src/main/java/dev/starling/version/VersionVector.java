@@ -280,22 +280,28 @@ public final class VersionVector {
    *     excluded, because their counts began again at 0
    */
   public boolean isAheadOfMany(long lead, IntPredicate counts) {
-    return isAheadOfOneIn(MANY_OF, lead, counts);
+    return isAheadOfOneIn(MANY_OF, lead, counts, false);
+  }
+
+  /** Like {@link #isAheadOfMany(long, IntPredicate)}, but an unknown origin counts as 0 updates. */
+  public boolean isAheadOfManyOrUnheard(long lead, IntPredicate counts) {
+    return isAheadOfOneIn(MANY_OF, lead, counts, true);
   }
 
   /** Like {@link #isAheadOfMany(long, IntPredicate)}, but one origin is enough. */
   public boolean isAheadOfAny(long lead, IntPredicate counts) {
-    return isAheadOfOneIn(count, lead, counts);
+    return isAheadOfOneIn(count, lead, counts, false);
   }
 
-  private boolean isAheadOfOneIn(long group, long lead, IntPredicate counts) {
+  private boolean isAheadOfOneIn(
+      long group, long lead, IntPredicate counts, boolean countsUnheard) {
     long least = Version.count(own) - lead;
     int counted = 0;
     int far = 0;
     for (int column = 0; column < count; column++) {
       long version = column(column);
       if (column != ownColumn
-          && version != Version.NONE
+          && (countsUnheard || version != Version.NONE)
           && Version.incarnation(version) == 0
           && counts.test(origins.learnerAt(column))) {
         counted++;

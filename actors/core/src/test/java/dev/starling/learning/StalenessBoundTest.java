@@ -3,6 +3,7 @@ package dev.starling.learning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.Objective;
@@ -145,6 +146,61 @@ class StalenessBoundTest {
     assertThat(learner.gossip().isArmed()).isTrue();
     step(3, SECOND + 9, SECOND + 9);
     step(1, SECOND + 9, SECOND + 9 + StalenessBound.MIN_WAIT_NS);
+  }
+
+  @Test
+  void shouldWaitInAShortRunForOtherMachinesThatAreUnheardOrBehind() {
+    started(withLeadOfTwo(30));
+    learner.onPlan(aloneOnItsMachine(Double.MAX_VALUE), SECOND, effects);
+    step(4, SECOND, SECOND);
+    step(1, SECOND, SECOND + SECOND / 4);
+
+    hear(1, 3, 3);
+
+    assertThat(effects.stepAtNs).isEqualTo(SECOND + 9);
+    step(2, SECOND + 9, SECOND + 9);
+    step(1, SECOND + 9, SECOND + 9 + SECOND / 4);
+  }
+
+  @Test
+  void shouldNotWaitForOtherMachinesInALongRunOrWithoutABoundOnTheStaleness() {
+    started(withLeadOfTwo(500));
+    learner.onPlan(aloneOnItsMachine(Double.MAX_VALUE), SECOND, effects);
+    step(499, SECOND, SECOND);
+    learner.close();
+
+    started(withLeadOfTwo(30));
+    learner.onPlan(aloneOnItsMachine(Double.POSITIVE_INFINITY), SECOND, effects);
+    step(29, SECOND, SECOND);
+  }
+
+  @Test
+  void shouldPostponeAPacedLearnerThatIsHeldBackOnlyUntilTheOthersHaveCaughtUp() {
+    LearnerSettings paced = withLeadOfTwo(30).withPace(UpdatePace.poisson(0.001));
+    started(paced);
+    long scheduledNs = stepOnTime(5);
+    long intervalNs = stepOnTime(1) - scheduledNs;
+    learner.close();
+    started(paced);
+    learner.onPlan(GossipPlan.HOLD_BACK, 0, effects);
+
+    assertThat(stepOnTime(5)).isEqualTo(scheduledNs + SECOND / 4);
+    hear(1, 5, 5);
+
+    assertThat(effects.stepAtNs).isEqualTo(scheduledNs);
+    assertThat(stepOnTime(1)).isEqualTo(scheduledNs + intervalNs);
+  }
+
+  /** Returns when the update after these is due. */
+  private long stepOnTime(int updates) {
+    for (int update = 0; update < updates; update++) {
+      learner.onStep(effects.stepAtNs, effects);
+    }
+    return effects.stepAtNs;
+  }
+
+  private static GossipPlan aloneOnItsMachine(double maxRate) {
+    return new GossipPlan(1, 2, 0, 0, 1, maxRate, new int[] {0});
   }
 
   private void step(int updates, long nowNs, long nextNs) {

@@ -35,6 +35,7 @@ import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.gossiprate.ControlSettings;
+import dev.starling.gossiprate.ShortRun;
 import dev.starling.keys.Key;
 import java.util.List;
 
@@ -116,11 +117,15 @@ final class ControlRules {
               maxStalenessSteps == 0
                   ? Double.POSITIVE_INFINITY
                   : maxStalenessSteps / settings.unlessAuto(TAU).orElse(1));
-      // A run of automatic length takes no further steps that would make up for staleness.
+      // A short run, or one of automatic length, takes no further steps that would make up for
+      // staleness.
       boolean isBoundedForLength =
           maxStalenessSteps > 0
               && settings.unlessAuto(MAX_STALENESS).isEmpty()
-              && settings.unlessAuto(UPDATES).isEmpty();
+              && settings
+                  .unlessAuto(UPDATES)
+                  .map(stated -> ShortRun.is(stated) && !isAtSites)
+                  .orElse(true);
       return isBoundedForLength ? exchange.relievingLanes() : exchange;
     }
     boolean isNatural = settings.get(CLOCK).equals("natural");

@@ -108,7 +108,7 @@ final class IdleKeys {
     }
     ofAlgorithm();
     ofGossip();
-    ofTraining();
+    ofTraining(command);
     algorithm.warnings().forEach(this::add);
     IdleParts parts = new IdleParts(settings, run.learners());
     parts.always().forEach(this::add);
@@ -268,9 +268,12 @@ final class IdleKeys {
         .because("gossip.between-machines is push, not exchange; --dry-run shows why");
   }
 
-  private void ofTraining() {
+  private void ofTraining(RunCommand command) {
     needs("clock.kind", List.of("paced"), "clock.update-rate", "clock.compute-delay");
-    needs("clock.kind", List.of("natural"), "clock.lead", "clock.spare-slow-nodes");
+    if (command != CLUSTER || !run.holdsPacedLearnersBack()) {
+      needs("clock.kind", List.of("natural"), "clock.lead");
+    }
+    needs("clock.kind", List.of("natural"), "clock.spare-slow-nodes");
     needs("divergence.recovery", List.of("restart"), "clock.lead");
     needs("data.placement", List.of("shared"), "data.validation", "data.test");
     needs("steps.schedule", List.of("multistep"), "steps.milestones", "steps.gamma");

@@ -18,17 +18,18 @@ import static dev.starling.keys.Keys.UPDATES;
 
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
+import dev.starling.gossiprate.ShortRun;
 
 /**
  * The default of {@code gossip.max-staleness}. At equal time, waiting for the link usually costs
  * more than staleness does. Machines with non-IID data therefore wait only where more steps cannot
  * make up for it.
  *
- * <p>Two kinds of non-IID runs have a bound. In a run of automatic length, fast learners would
- * finish before their models have mixed. Under Adam, the machines drift apart sooner than under
- * SGD. If both apply, the smaller bound holds, and it is at least twice the staleness target. If no
- * model arrives at all, as behind a firewall, the run still ends: with a bound of B steps, a
- * learner makes about B steps per second.
+ * <p>Two kinds of non-IID runs have a bound. In a run of automatic length, and in a {@link
+ * ShortRun}, fast learners would finish before their models have mixed. Under Adam, the machines
+ * drift apart sooner than under SGD. If both apply, the smaller bound holds, and it is at least
+ * twice the staleness target. If no model arrives at all, as behind a firewall, the run still ends:
+ * with a bound of B steps, a learner makes about B steps per second.
  */
 final class StalenessBoundRule {
   static final Rule<Double> RULE =
@@ -62,6 +63,8 @@ final class StalenessBoundRule {
       // Only a shared limit stays auto in the run directory.
       if (in.stated(UPDATES).isEmpty() && RunRules.missingForUnequalSpeeds(in).isEmpty()) {
         ofLength = in.get(MEAN_UPDATES) / MIXING_ROUNDS * in.get(TAU);
+      } else if (ShortRun.is(in.stated(UPDATES).orElse(0L)) && in.sites().isEmpty()) {
+        ofLength = ShortRun.maxStaleness(in.get(UPDATES)) * in.get(TAU);
       }
       if (in.is(OPTIMIZER, "adam")) {
         ofAdam = MAX_ADAM_DRIFT / in.get(STEP_SIZE);

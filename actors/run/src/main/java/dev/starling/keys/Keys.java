@@ -637,7 +637,7 @@ public final class Keys {
               "Without a bound, a slow link sets the staleness. Under primal-gossip it also bounds the steps per update on one machine. Applies only where gossip.between-machines is exchange; with push, learners wait for gossip.staleness-target.")
           .auto(
               "0",
-              "on non-IID partitions, 1/286 of a run of automatic length, and under Adam at most 0.2/steps.size; otherwise 0");
+              "on non-IID partitions, 1/286 of a run of automatic length, 1/16 of a run.updates below 500 except among sites, and under Adam at most 0.2/steps.size; otherwise 0");
 
   public static final Key<Boolean> FEEDBACK =
       flag("gossip.feedback", true)

@@ -10,6 +10,7 @@ import dev.starling.data.SourceSpec;
 import dev.starling.data.source.DataSource;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.ControlSettings;
+import dev.starling.gossiprate.ShortRun;
 import dev.starling.keys.Keys;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.learning.settings.DivergenceSettings;
@@ -196,6 +197,21 @@ public record RunDescription(
         .toList();
   }
 
+  /**
+   * Returns whether this is a paced {@link ShortRun} whose learners wait for each other if they are
+   * on several machines. A stated difference of speeds or a change of members keeps them apart.
+   */
+  public boolean holdsPacedLearnersBack() {
+    return clock.isPaced()
+        && !gossip.control().isOn()
+        && gossip.algorithm().isAnchored()
+        && ShortRun.is(limits.updates())
+        && !data.isIid()
+        && topology.equals("complete")
+        && clock.speeds().stream().distinct().count() == 1
+        && churn.events().isEmpty();
+  }
+
   /** Returns whether the run is pipeline-parallel, so that a learner holds only some layers. */
   public boolean isStaged() {
     return stages > 1;
@@ -346,6 +362,12 @@ public record RunDescription(
     public boolean isAtSites() {
       return source.equals(SITES) && placement.isLocal();
     }
+
+    /** Returns whether all partitions are known to be samples of one distribution. */
+    public boolean isIid() {
+      String base = split.replaceFirst("^(copies:[^:]*:)+", "");
+      return !placement.isLocal() && Stream.of("iid", "quantity").anyMatch(base::startsWith);
+    }
   }
 
   /**
@@ -445,8 +467,9 @@ public record RunDescription(
    * @param kind "natural" (free-running) or "paced" (rate-limited)
    * @param pace paced clocks only: the pace of a learner of speed 1
    * @param speeds factors of the update rate; learner i of n has entry ⌊i·entries/n⌋
-   * @param lead natural clocks only: the staleness bound, in updates by which a learner may be
-   *     ahead of a third of the others; 0 for no bound
+   * @param lead natural clocks only, but see {@link RunDescription#holdsPacedLearnersBack}: the
+   *     staleness bound, in updates by which a learner may be ahead of a third of the others; 0 for
+   *     no bound
    * @param sparesSlowNodes natural clocks only: whether stragglers get no learners
    */
   public record Clock(

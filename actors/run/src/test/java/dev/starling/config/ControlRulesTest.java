@@ -169,6 +169,11 @@ class ControlRulesTest {
     "run.mean-updates=10, 2",
     "gossip.staleness-target=4, 8",
     "gossip.staleness-target=50, 100",
+    "run.updates=30, 2",
+    "run.updates=320, 20",
+    "run.updates=30 data.split=iid, Infinity",
+    "run.updates=30 gossip.max-staleness=0, Infinity",
+    "run.updates=500, Infinity",
     "run.updates=2000, Infinity",
     "run.updates=0 run.seconds=5, Infinity",
     "data.split=iid, Infinity",
@@ -176,7 +181,7 @@ class ControlRulesTest {
     "run.updates=2000 steps.optimizer=adam steps.size=0.001, 200",
     "steps.optimizer=adam steps.size=0.04, 5"
   })
-  void shouldBoundTheStalenessOfNonIidDataByTheAutomaticLengthAndByAdamsRate(
+  void shouldBoundTheStalenessOfNonIidDataByAShortOrAutomaticLengthAndByAdamsRate(
       String overrides, double steps) {
     assertThat(control(overrides).maxStaleness()).isEqualTo(steps);
   }
@@ -184,14 +189,31 @@ class ControlRulesTest {
   @ParameterizedTest
   @CsvSource({
     "run.mean-updates=5000, true",
+    "run.updates=30, true",
     "run.updates=2000, false",
+    "run.updates=2000 steps.optimizer=adam, false",
     "run.updates=0 run.seconds=5 steps.optimizer=adam, false",
     "data.split=iid, false",
     "gossip.max-staleness=8, false"
   })
-  void shouldRelieveLanesOnlyUnderTheDefaultBoundOfAnAutomaticLength(
+  void shouldRelieveLanesOnlyUnderTheDefaultBoundOfAShortOrAutomaticLength(
       String overrides, boolean relieves) {
     assertThat(control(overrides).relievesLanes()).isEqualTo(relieves);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run.updates=60, true",
+    "run.updates=500, false",
+    "run.updates=60 data.split=iid, false",
+    "run.updates=60 algorithm.name=gossip, false",
+    "run.updates=60 run.topology=ring, false",
+    "'run.updates=60 clock.speeds=[0.5,1]', false"
+  })
+  void shouldHoldBackPacedLearnersOfEqualSpeedOnlyInAShortNonIidRun(
+      String overrides, boolean holds) {
+    assertThat(load("clock.kind=paced " + overrides).describe().holdsPacedLearnersBack())
+        .isEqualTo(holds);
   }
 
   @Test

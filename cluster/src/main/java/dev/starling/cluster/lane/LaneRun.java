@@ -17,6 +17,7 @@ import dev.starling.cluster.measure.ConsensusSample;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.cluster.seal.RunSeal;
 import dev.starling.data.DataSet;
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerEffects;
@@ -38,6 +39,7 @@ import dev.starling.wire.FrameWriter;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -68,6 +70,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   private BitSet known;
 
   private boolean begun;
+  private boolean hasPlanned;
   private long startNs;
 
   /** The part of {@link LaneClock#stalledNs} that is in the run's elapsed time, or precedes it. */
@@ -344,7 +347,21 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   void pollControl(DataPlane plane, Directory directory, int lane) {
     if (begun && !stopped && prepared.description().gossip().control().isOn()) {
       control.poll(plane, directory, lane, laneClock.cycleStartNs(), laneClock.nanoTime());
+    } else if (begun && !stopped && !hasPlanned) {
+      hasPlanned = true;
+      if (prepared.description().holdsPacedLearnersBack() && spansMachines(plane, directory)) {
+        slots.forEach(slot -> slot.onPlan(GossipPlan.HOLD_BACK, laneClock.nanoTime()));
+      }
     }
+  }
+
+  private static boolean spansMachines(DataPlane plane, Directory directory) {
+    return IntStream.of(directory.nodeByLearner())
+            .filter(node -> node != Directory.UNKNOWN)
+            .map(plane::machineOf)
+            .distinct()
+            .count()
+        > 1;
   }
 
   @Override

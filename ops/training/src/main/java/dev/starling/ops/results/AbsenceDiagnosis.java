@@ -46,7 +46,7 @@ public final class AbsenceDiagnosis {
     List<String> nodes = unrecovered.stream().map(NodeDeparture::node).distinct().toList();
     boolean isScheduled = nodes.isEmpty() && (run.churn().changesLearners() || !host.isRealTime());
     boolean othersHaveSuchData =
-        ProblemDetector.isIid(run)
+        run.data().isIid()
             || (!run.data().placement().isLocal() && run.data().split().startsWith("copies"));
     if (absent.isEmpty() || (isScheduled && othersHaveSuchData)) {
       return Optional.empty();

@@ -119,7 +119,10 @@ public final class ProblemDetector {
   }
 
   private Optional<Problem> ofStragglers() {
-    return summary.learnersDiverged() == 0 && gossips() && !isIid(run) && !BestModel.isKeptIn(run)
+    return summary.learnersDiverged() == 0
+            && gossips()
+            && !run.data().isIid()
+            && !BestModel.isKeptIn(run)
         ? StragglerDiagnosis.of(scored, run.limits(), run.privacy().isEnabled())
         : Optional.empty();
   }
@@ -350,7 +353,7 @@ public final class ProblemDetector {
         .when(
             hasSeveralModels()
                 && summary.gossip() == null
-                && (isLearnable || (!isIid(run) && !hasPooledBaseline())),
+                && (isLearnable || (!run.data().isIid() && !hasPooledBaseline())),
             "gossip is off, so each learner trains only on its own partition",
             "set --gossip-rate above 0, or omit it for an automatic rate")
         .when(updates < FEW_UPDATES, tooFew, longerRun())
@@ -471,7 +474,7 @@ public final class ProblemDetector {
   }
 
   private String purposeOfGossip() {
-    if (isIid(run)) {
+    if (run.data().isIid()) {
       return "for the learners to share one model";
     }
     return run.data().placement().isLocal()
@@ -489,17 +492,10 @@ public final class ProblemDetector {
 
   private boolean hasMixedLittle() {
     return gossips()
-        && !isIid(run)
+        && !run.data().isIid()
         && summary.staleness() != null
         && summary.staleness().steps() != null
         && summary.staleness().steps() >= STALE_STEPS;
-  }
-
-  /** Returns whether all partitions are known to be samples of one distribution. */
-  static boolean isIid(RunDescription run) {
-    String split = run.data().split().replaceFirst("^(copies:[^:]*:)+", "");
-    return !run.data().placement().isLocal()
-        && Stream.of("iid", "quantity").anyMatch(split::startsWith);
   }
 
   private boolean hasPooledBaseline() {
