@@ -32,7 +32,10 @@ public record GossipPlan(
   public static final GossipPlan NONE =
       new GossipPlan(1, 1, 0, 0, 1, Double.POSITIVE_INFINITY, new int[0]);
 
-  /** Like {@link #NONE}, but {@link #holdsBack}; for paced learners, which have no controller. */
+  /**
+   * Like {@link #NONE}, but {@link #holdsBack} and {@link #skipsBacklog}; for paced learners, which
+   * have no controller.
+   */
   public static final GossipPlan HOLD_BACK = NONE.withMaxRate(Double.MAX_VALUE);
 
   public GossipPlan {
@@ -78,6 +81,15 @@ public record GossipPlan(
    */
   public boolean holdsBack() {
     return Double.isFinite(maxRate) && remotePushes == 0;
+  }
+
+  /**
+   * Returns whether paced learners give up the updates and pushes that a stall has made overdue,
+   * and go on at their rates. Otherwise they would make all those steps without a new model, which
+   * overshoots, and flood their peers with copies of one model.
+   */
+  public boolean skipsBacklog() {
+    return holdsBack() && !isActive();
   }
 
   public boolean isNeighbour(int learner) {

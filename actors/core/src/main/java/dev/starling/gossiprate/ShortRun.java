@@ -8,7 +8,8 @@ package dev.starling.gossiprate;
  * <p>The mean staleness is bounded, so that the learners step evenly between the exchanges. That
  * bound follows measurements, which come too late for a machine that stalls or starts late, so the
  * lead over other machines is bounded too. With the lead alone, learners would step in bursts, and
- * overshoot. Paced learners step evenly anyway, and have only the bound on the lead.
+ * overshoot. Paced learners have only the bound on the lead, and step evenly because they {@link
+ * GossipPlan#skipsBacklog skip their backlog}.
  */
 public final class ShortRun {
   private static final long MAX_UPDATES = 499;

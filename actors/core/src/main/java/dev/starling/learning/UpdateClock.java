@@ -40,6 +40,11 @@ final class UpdateClock {
     scheduledEndNs = nowNs;
   }
 
+  /** Moves the schedule so that it trails {@code nowNs} by one mean interval at most. */
+  void skipBacklog(long nowNs) {
+    scheduledEndNs = Math.max(scheduledEndNs, nowNs - (long) exponentialMeanNs);
+  }
+
   /** Returns the time of the next update, given that the previous one ended at {@code nowNs}. */
   long next(long nowNs) {
     if (!paced) {

@@ -53,6 +53,7 @@ final class UpdateTimer {
   /** When the update of a paced learner that waits for stragglers would have been due. */
   private long scheduledNs;
 
+  private boolean skipsBacklog;
   private boolean awaitsPush;
   private boolean awaitsStragglers;
 
@@ -69,6 +70,7 @@ final class UpdateTimer {
   /** Applies the plan's pace and lead, from the next update on. */
   void follow(GossipPlan plan) {
     gapNs = (long) (NS_PER_SECOND / plan.maxRate());
+    skipsBacklog = plan.skipsBacklog();
     bound.follow(plan);
   }
 
@@ -98,6 +100,9 @@ final class UpdateTimer {
   void next(boolean isPushBlocked, long allowedNs, long nowNs, LearnerEffects effects) {
     awaitsPush = isPushBlocked && !clock.isPaced();
     awaitsStragglers = isAhead();
+    if (skipsBacklog) {
+      clock.skipBacklog(nowNs);
+    }
     long dueNs = dueNs(nowNs);
     long notBeforeNs = gapNs == 0 ? allowedNs : Math.max(allowedNs, pace(nowNs));
     earliestNs = notBeforeNs > nowNs ? notBeforeNs : Long.MIN_VALUE;

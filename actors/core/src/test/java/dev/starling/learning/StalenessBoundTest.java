@@ -191,6 +191,22 @@ class StalenessBoundTest {
     assertThat(stepOnTime(1)).isEqualTo(scheduledNs + intervalNs);
   }
 
+  @Test
+  void shouldSkipTheUpdatesAndPushesThatAStallHasMadeOverdueOnlyIfHeldBack() {
+    long resumedNs = 1_000_000 * SECOND;
+    for (GossipPlan plan : List.of(GossipPlan.NONE, GossipPlan.HOLD_BACK)) {
+      started(withLeadOfTwo(30).withPace(UpdatePace.poisson(1)));
+      learner.onPlan(plan, 0, effects);
+
+      learner.onGossipTick(resumedNs, effects);
+      learner.onStep(resumedNs, effects);
+
+      assertThat(effects.gossipAtNs >= resumedNs - SECOND).isEqualTo(plan.skipsBacklog());
+      assertThat(effects.stepAtNs >= resumedNs - SECOND).isEqualTo(plan.skipsBacklog());
+      learner.close();
+    }
+  }
+
   /** Returns when the update after these is due. */
   private long stepOnTime(int updates) {
     for (int update = 0; update < updates; update++) {

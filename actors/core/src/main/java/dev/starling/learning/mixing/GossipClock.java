@@ -46,6 +46,11 @@ public final class GossipClock {
     advance(rate);
   }
 
+  /** Moves the last deadline so that it trails {@code nowNs} by one mean interval at most. */
+  void skipBacklog(long nowNs) {
+    deadlineNs = Math.max(deadlineNs, nowNs - (long) Math.min(NS_PER_SECOND / rate, LONGEST_NS));
+  }
+
   /** Draws the next deadline. */
   void advance(double newRate) {
     rate = newRate;

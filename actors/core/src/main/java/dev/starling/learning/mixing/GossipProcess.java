@@ -164,6 +164,9 @@ public final class GossipProcess {
 
   /** Schedules the next tick. */
   public void next(long nowNs, LearnerEffects effects) {
+    if (plan.skipsBacklog()) {
+      clock.skipBacklog(nowNs);
+    }
     clock.advance(decide(nowNs));
     wake(nowNs, effects);
   }
