@@ -26,7 +26,7 @@ final class LatestModels {
   private final Consumer<String> warn;
   private final NanoClock clock;
   private final long startNs;
-  private final SaveBudget budget = new SaveBudget();
+  private final SaveBudget budget;
   private final BitSet written = new BitSet();
   private List<LearnerScore> scores = List.of();
   private boolean isDescribed;
@@ -39,11 +39,13 @@ final class LatestModels {
   LatestModels(
       RunDirectory directory,
       int learners,
+      SaveBudget budget,
       Runnable describe,
       Consumer<String> warn,
       NanoClock clock) {
     this.directory = directory;
     this.learners = learners;
+    this.budget = budget;
     this.describe = describe;
     this.warn = warn;
     this.clock = clock;
@@ -92,15 +94,14 @@ final class LatestModels {
       isDescribed = true;
     }
     directory.writeModel(directory.model(), representative.get());
-    int first = next;
-    do {
+    for (int turn = 0; turn < learners && budget.allowsMore(begunNs, elapsedNs()); turn++) {
       float[] theta = finite(models.apply(next));
       if (theta != null) {
         directory.writeLearner(next, theta);
         written.set(next);
       }
       next = (next + 1) % learners;
-    } while (next != first && budget.allowsMore(begunNs, elapsedNs()));
+    }
   }
 
   /** Returns null for a diverged model, which must not replace a usable one. */

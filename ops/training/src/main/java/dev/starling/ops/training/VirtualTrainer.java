@@ -41,10 +41,12 @@ public record VirtualTrainer(
   public void train(
       RunAssembly assembly, RunDirectory directory, RunObserver rows, Consumer<Outcome> finished) {
     LearnerModels models = new LearnerModels(directory, request.run().stages());
+    SaveBudget budget = new SaveBudget();
     LatestModels latest =
         new LatestModels(
             directory,
             request.run().learners(),
+            budget,
             () -> new RunEvaluator(assembly).describeLatestModel(directory),
             console::warn,
             clock);
@@ -60,6 +62,7 @@ public record VirtualTrainer(
               new VirtualRunListener() {
                 @Override
                 public void onPlaced(VirtualCluster cluster) {
+                  budget.expect(modelBytes(cluster));
                   if (request.timeline().isPresent()) {
                     LearnerTimeline.follow(cluster, timeline.timeline());
                   }
@@ -106,6 +109,14 @@ public record VirtualTrainer(
           models.finish(outcome.measured().validation(), request.average()).isPresent();
       latest.removeOutdated(models.missing(request.run().learners()), hasModel);
     }
+  }
+
+  /** With stages, the first learners together hold one model. */
+  private long modelBytes(VirtualCluster cluster) {
+    return cluster.live().stream()
+        .limit(request.run().stages())
+        .mapToLong(id -> (long) Float.BYTES * cluster.learner(id).parameters().length())
+        .sum();
   }
 
   private String plain(MetricsRow row) {

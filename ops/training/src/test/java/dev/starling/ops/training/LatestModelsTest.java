@@ -88,15 +88,16 @@ class LatestModelsTest {
   @Test
   void shouldSaveTheLearnersInTurnIfTheDiskIsSlow() {
     RunDirectory run = RunDirectory.at(folder);
-    LatestModels latest = latest(3, () -> nowNs += 200 * MILLISECOND);
+    LatestModels latest = latest(3, () -> nowNs += 300 * MILLISECOND);
 
     poll(latest, 10, 11, 12);
+    assertThat(run.model(2)).doesNotExist();
+    nowNs += MINUTE;
     poll(latest, 20, 21, 22);
 
     assertThat(SavedModel.readTheta(run.model())).containsExactly(20);
-    assertThat(SavedModel.readTheta(run.model(0))).containsExactly(10);
-    assertThat(SavedModel.readTheta(run.model(1))).containsExactly(21);
-    assertThat(run.model(2)).doesNotExist();
+    assertThat(SavedModel.readTheta(run.model(1))).containsExactly(11);
+    assertThat(SavedModel.readTheta(run.model(2))).containsExactly(22);
   }
 
   @Test
@@ -127,7 +128,8 @@ class LatestModelsTest {
   }
 
   private LatestModels latest(int learners, NanoClock clock) {
-    return new LatestModels(RunDirectory.at(folder), learners, () -> {}, warnings::add, clock);
+    return new LatestModels(
+        RunDirectory.at(folder), learners, new SaveBudget(), () -> {}, warnings::add, clock);
   }
 
   /** Offers models of one parameter, a minute later. */

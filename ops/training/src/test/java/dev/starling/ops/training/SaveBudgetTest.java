@@ -3,7 +3,7 @@ package dev.starling.ops.training;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SaveBudgetTest {
   private static final long MILLISECOND = 1_000_000;
@@ -11,9 +11,11 @@ class SaveBudgetTest {
 
   /** Every other save takes half as long again. */
   @ParameterizedTest
-  @ValueSource(longs = {1, 90, 400, 1000})
-  void shouldSaveWithinAMinuteAndNeverHaveSpentOverTwoPercent(long saveMs) {
+  @CsvSource({"13000, 1, 60", "13000, 400, 60", "11000000, 200, 240", "11000000, 2500, 240"})
+  void shouldSaveSoonAndNeverHaveSpentOverTwoPercent(
+      long parameters, long saveMs, long firstSeconds) {
     SaveBudget budget = new SaveBudget();
+    budget.expect(parameters * Float.BYTES);
     long spentNs = 0;
     int saves = 0;
     for (long nowNs = 0; nowNs < 3600 * SECOND; nowNs += 100 * MILLISECOND) {
@@ -24,8 +26,8 @@ class SaveBudgetTest {
         spentNs += costNs;
       }
       assertThat(50 * spentNs).isLessThanOrEqualTo(nowNs);
-      assertThat(saves > 0 || nowNs < 60 * SECOND).isTrue();
+      assertThat(saves > 0 || nowNs < firstSeconds * SECOND).isTrue();
     }
-    assertThat(saves).isBetween(25, 360);
+    assertThat(saves).isBetween(10, 360);
   }
 }
