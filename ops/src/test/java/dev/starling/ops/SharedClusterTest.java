@@ -16,10 +16,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,12 +46,7 @@ class SharedClusterTest {
 
   @Test
   void shouldQueueProtectAndKeepRunsThroughARestartOfAllNodes() throws Exception {
-    Path table = folder.resolve("rows.csv");
-    Files.writeString(
-        table,
-        IntStream.range(0, 300)
-            .mapToObj(row -> row % 17 + "," + row * 7 % 31 + "," + (row % 17 > 8 ? "yes" : "no"))
-            .collect(Collectors.joining("\n", "a,b,label\n", "\n")));
+    Path table = writeTable();
     String first;
     String sent;
     try (ClusterNode n1 = start("n1");
@@ -97,17 +96,80 @@ class SharedClusterTest {
     }
     assertThat(foreign.resolve("outcome.bin")).exists();
     IoUtil.delete(foreign.toFile(), false);
-    assertThat(folder.resolve("n1")).isEmptyDirectory();
-    assertThat(folder.resolve("n2")).isEmptyDirectory();
+    assertThat(folder.resolve("n1")).isDirectoryNotContaining("glob:**/run-*");
+    assertThat(folder.resolve("n2")).isDirectoryNotContaining("glob:**/run-*");
+  }
+
+  @Test
+  void shouldGoOnAfterARestartFromTheCheckpointsAndWithTheFilesOfSubmittersThatHaveGone()
+      throws Exception {
+    Path table = writeTable();
+    Path edges = Files.writeString(folder.resolve("edges.txt"), "0 1\n");
+    String files = " --send-data --data " + table + " --topology edges:" + edges;
+    String running;
+    String waiting;
+    try (ClusterNode only = start("n1")) {
+      contact = only;
+      running = detach("running", "--seconds 3600 --set checkpoint.interval=0.1s" + files);
+      waiting = detach("waiting", "--updates 5" + files);
+      await(() -> Files.exists(folder.resolve("n1/checkpoints/" + running + "/1-0.checkpoint")));
+    }
+    Files.delete(table);
+    Files.delete(edges);
+
+    try (ClusterNode again = start("n1")) {
+      contact = again;
+      await(() -> !again.status().progress().isEmpty());
+      assertThat(run("status").out()).contains("1: run " + waiting);
+      run("stop " + running);
+      Capture continued = run("fetch " + running + " --out " + folder.resolve("first"));
+      assertThat(continued.err()).contains("restart 1 ", "from the checkpoints at ");
+      assertThat(folder.resolve("first/model.npy")).isNotEmptyFile();
+      Capture trained = run("fetch " + waiting + " --out " + folder.resolve("second"));
+      assertThat(trained.exit()).as(trained.err()).isEqualTo(ExitCode.OK);
+    }
+  }
+
+  @Test
+  void shouldResumeAFetchedRunWithoutAnOption() throws Exception {
+    try (ClusterNode only = start("n1")) {
+      contact = only;
+      String id = detach("run", "--data digits --seconds 3600 --set checkpoint.interval=0.1s");
+      Path saved = folder.resolve("n1/checkpoints/" + id);
+      await(() -> Files.exists(saved.resolve("1-0.checkpoint")));
+      run("stop " + id);
+      assertThat(run("fetch " + id + " --out " + folder.resolve("run")).out())
+          .contains("continue    starling train --resume");
+
+      Capture resumed = run("train --detach --resume " + folder.resolve("run"));
+      assertThat(resumed.err()).contains("2 of 2 learners from their checkpoints");
+      assertThat(resumed.exit()).as(resumed.err()).isEqualTo(ExitCode.OK);
+      run("stop " + id);
+      run("fetch " + id + " --out " + folder.resolve("run"));
+      assertThat(RunDirectory.open(folder.resolve("run")).readSummary().resumed().fromCheckpoint())
+          .isEqualTo(2);
+    }
+  }
+
+  @Test
+  void shouldRefuseARunThatANodeCannotStore() throws Exception {
+    Files.writeString(folder.resolve("n1"), "a file in place of the store");
+    try (ClusterNode only = start("n1")) {
+      contact = only;
+      Capture refused = run(TRAIN + " --data digits --out " + folder.resolve("run"));
+
+      assertThat(refused.exit()).isEqualTo(ExitCode.FAILED);
+      assertThat(refused.err()).contains("node n1: cannot store the run on its disk");
+    }
   }
 
   @Test
   void shouldServeResultsFromTheLanesIfTheyCannotBeWritten() throws Exception {
-    Files.writeString(folder.resolve("n1"), "a file in place of the store");
     try (ClusterNode only = start("n1")) {
       contact = only;
       String id = detach("run", "--data digits --seconds 3600");
       String next = detach("next", "--data digits --seconds 1");
+      Files.writeString(folder.resolve("n1/run-" + id + "/models"), "a file in place of a folder");
       run("stop " + id);
 
       for (Capture fetched :
@@ -117,6 +179,22 @@ class SharedClusterTest {
         assertThat(fetched.exit()).as(fetched.err()).isEqualTo(ExitCode.OK);
       }
       assertThat(folder.resolve("run/models/1.npy")).isNotEmptyFile();
+    }
+  }
+
+  private Path writeTable() throws IOException {
+    return Files.writeString(
+        folder.resolve("rows.csv"),
+        IntStream.range(0, 300)
+            .mapToObj(row -> row % 17 + "," + row * 7 % 31 + "," + (row % 17 > 8 ? "yes" : "no"))
+            .collect(Collectors.joining("\n", "a,b,label\n", "\n")));
+  }
+
+  private static void await(BooleanSupplier isSo) {
+    long deadlineNs = SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.MINUTES.toNanos(2);
+    while (!isSo.getAsBoolean()) {
+      assertThat(SystemNanoClock.INSTANCE.nanoTime()).isLessThan(deadlineNs);
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
     }
   }
 

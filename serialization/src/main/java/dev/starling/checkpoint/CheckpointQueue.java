@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Performs a node's checkpoint I/O on one background thread, so that callers never block on the
@@ -31,15 +32,18 @@ public final class CheckpointQueue {
   private final Semaphore room = new Semaphore(MAX_WAITING);
   private final ConcurrentLinkedQueue<CheckpointImage> idle = new ConcurrentLinkedQueue<>();
   private final AtomicLong failed = new AtomicLong();
+  private final NanoClock clock;
+  private volatile long lastWriteNs;
   private boolean failureReported;
 
   /** Creates a queue with its own I/O thread. */
-  public static CheckpointQueue start(CheckpointFiles store, Consumer<String> onFirstFailure) {
+  public static CheckpointQueue start(
+      CheckpointFiles store, Consumer<String> onFirstFailure, NanoClock clock) {
     ThreadPoolExecutor thread =
         new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
     thread.setThreadFactory(Daemons.named("checkpoints"));
     thread.allowCoreThreadTimeOut(true);
-    return new CheckpointQueue(store, onFirstFailure, thread);
+    return new CheckpointQueue(store, onFirstFailure, thread, clock);
   }
 
   /**
@@ -48,7 +52,9 @@ public final class CheckpointQueue {
    * @param onFirstFailure receives a one-line message for the first failed save only
    * @param disk must run tasks sequentially
    */
-  CheckpointQueue(CheckpointFiles store, Consumer<String> onFirstFailure, Executor disk) {
+  CheckpointQueue(
+      CheckpointFiles store, Consumer<String> onFirstFailure, Executor disk, NanoClock clock) {
+    this.clock = clock;
     this.store = store;
     this.onFirstFailure = onFirstFailure;
     this.disk = disk;
@@ -120,9 +126,16 @@ public final class CheckpointQueue {
     return failed.getAndSet(0);
   }
 
+  /** Returns how long the latest save took on the I/O thread; 0 before the first. */
+  public long lastWriteNs() {
+    return lastWriteNs;
+  }
+
   private void save(ByteBuffer image) {
+    long startNs = clock.nanoTime();
     try {
       store.save(image);
+      lastWriteNs = clock.nanoTime() - startNs;
     } catch (IOException | RuntimeException fault) {
       failed.incrementAndGet();
       if (!failureReported) {

@@ -72,7 +72,7 @@ class CheckpointQueueTest {
   @Test
   void shouldReadWhatItsThreadHasJustSaved() throws Exception {
     CheckpointQueue saver =
-        CheckpointQueue.start(new CheckpointFiles(folder, SampleState.RUN), faults::add);
+        CheckpointQueue.start(new CheckpointFiles(folder, SampleState.RUN), faults::add, () -> 0);
     saver.trySave(writer -> SampleState.fill(writer, 1));
     CheckpointFiles.Found found =
         saver.find(SampleState.LEARNER).toCompletableFuture().get(30, TimeUnit.SECONDS);
@@ -82,7 +82,7 @@ class CheckpointQueueTest {
 
   private CheckpointQueue saver(Path directory) {
     return new CheckpointQueue(
-        new CheckpointFiles(directory, SampleState.RUN), faults::add, disk::add);
+        new CheckpointFiles(directory, SampleState.RUN), faults::add, disk::add, () -> 0);
   }
 
   private CheckpointFiles.Found found(CheckpointQueue saver) throws IOException {

@@ -168,7 +168,8 @@ final class IdleKeys {
     when(noneSet("faults.loss", "faults.delay", "faults.duplication"), "faults.links")
         .because(
             "it selects the links for faults.loss, faults.delay and faults.duplication, and none is set");
-    boolean isAutomatic = run.checkpoints().isAutomatic() && command != CLUSTER;
+    boolean isAutomatic =
+        command == CLUSTER ? run.isSavedOnNodes() : run.checkpoints().isAutomatic();
     when(!run.checkpoints().isOn() && !isAutomatic, "checkpoint.interval")
         .because("checkpoint.dir names no directory");
     when(run.churn().events().isEmpty(), "churn.detection")

@@ -1026,14 +1026,14 @@ public final class Keys {
                   + " each node can write, on a shared or its own disk. With DP-SGD it must be shared: a learner takes no step on a node that lacks its privacy ledger. Real time only.")
           .auto(
               "",
-              "on one machine, the folder checkpoints, used after five intervals and removed when the run has finished; else none");
+              "the folder checkpoints, or on a cluster each node's own store (none with DP-SGD); used after five intervals, and removed when the run has finished");
 
   public static final Key<Double> CHECKPOINT_INTERVAL =
       duration("checkpoint.interval", "10s", "[0.1, 86400]")
           .help(
               "Interval between checkpoints of a learner; the learners take turns.",
               "A crash loses the training since the last checkpoint. A slow disk lengthens"
-                  + " the interval.");
+                  + " the interval, and so do automatic checkpoints that would take over 2 % of the time.");
 
   // record
 

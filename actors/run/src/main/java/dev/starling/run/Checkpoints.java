@@ -15,6 +15,7 @@ import dev.starling.keys.Keys;
  * @param fromSeconds run time at which this part begins
  * @param fromUpdates updates of all learners in the checkpoints from which this part begins
  * @param isAutomatic whether the user has left {@code checkpoint.dir} to Starling
+ * @param restarts number of times that a cluster has started this part again by itself
  */
 public record Checkpoints(
     String directory,
@@ -22,7 +23,8 @@ public record Checkpoints(
     int part,
     double fromSeconds,
     long fromUpdates,
-    boolean isAutomatic) {
+    boolean isAutomatic,
+    int restarts) {
   /** With the default interval of 10 s, every learner has been saved after a minute. */
   private static final int QUIET_INTERVALS = 5;
 
@@ -31,11 +33,17 @@ public record Checkpoints(
   /** Bits of an incarnation that count a learner's restarts within a part; 23 with the part's. */
   private static final int RETURNS_BITS = 12;
 
+  /** Each restart of a part has a share of the part's incarnations. */
+  private static final int RESTART_SHIFT = 7;
+
+  public static final int MAX_RESTARTS = (1 << (RETURNS_BITS - RESTART_SHIFT)) - 1;
+
   public static final Checkpoints NONE = new Checkpoints("", 10);
 
   public Checkpoints {
     Keys.CHECKPOINT_INTERVAL.require(intervalSeconds);
     Check.within("part of the run", part, 0, MAX_PARTS);
+    Check.within("restarts of the part", restarts, 0, MAX_RESTARTS);
     Check.atLeast("start of the part", fromSeconds, 0);
     Check.atLeast("updates before the part", (double) fromUpdates, 0);
   }
@@ -48,7 +56,8 @@ public record Checkpoints(
         0,
         0,
         0,
-        directory.equals(Key.AUTO));
+        directory.equals(Key.AUTO),
+        0);
   }
 
   /** Returns a copy for a run on one machine, where automatic checkpoints are enabled. */
@@ -65,9 +74,9 @@ public record Checkpoints(
     return !directory.isEmpty();
   }
 
-  /** Returns whether this part continues an earlier one, so that every learner has run before. */
+  /** Returns whether training continues from checkpoints, so that every learner has run before. */
   public boolean isResumed() {
-    return part > 0;
+    return part > 0 || fromSeconds > 0;
   }
 
   /**
@@ -76,21 +85,40 @@ public record Checkpoints(
    * is ahead of its origin.
    */
   public int firstIncarnation() {
-    return part << RETURNS_BITS;
+    return (part << RETURNS_BITS) + (restarts << RESTART_SHIFT);
   }
 
   /** Returns a copy with another directory. */
   public Checkpoints in(String other) {
-    return new Checkpoints(other, intervalSeconds, part, fromSeconds, fromUpdates, isAutomatic);
+    return new Checkpoints(
+        other, intervalSeconds, part, fromSeconds, fromUpdates, isAutomatic, restarts);
   }
 
   /** Returns a copy for part {@code next}, which begins at run time {@code seconds}. */
   public Checkpoints resumed(int next, double seconds) {
-    return new Checkpoints(directory, intervalSeconds, next, seconds, fromUpdates, isAutomatic);
+    return new Checkpoints(
+        directory, intervalSeconds, next, seconds, fromUpdates, isAutomatic, restarts);
   }
 
   /** Returns a copy whose part begins after {@code updates} updates of all learners. */
   public Checkpoints after(long updates) {
-    return new Checkpoints(directory, intervalSeconds, part, fromSeconds, updates, isAutomatic);
+    return new Checkpoints(
+        directory, intervalSeconds, part, fromSeconds, updates, isAutomatic, restarts);
+  }
+
+  /** Says in one line where the latest restart has begun. */
+  public String restartText() {
+    return "restart %d after a loss of the nodes, %s"
+        .formatted(
+            restarts,
+            isResumed()
+                ? "from the checkpoints at " + Math.round(fromSeconds) + " s"
+                : "from the beginning");
+  }
+
+  /** Returns a copy for a part that has been started {@code times} times before. */
+  public Checkpoints restarted(int times) {
+    return new Checkpoints(
+        directory, intervalSeconds, part, fromSeconds, fromUpdates, isAutomatic, times);
   }
 }

@@ -285,6 +285,17 @@ public record RunDescription(
     return hash;
   }
 
+  /**
+   * Returns whether a cluster's nodes keep automatic checkpoints, each in its own store. A churn
+   * plan cannot be resumed, and DP-SGD needs one directory for all nodes.
+   */
+  public boolean isSavedOnNodes() {
+    return checkpoints.isAutomatic()
+        && !checkpoints.isOn()
+        && churn.events().isEmpty()
+        && !privacy.isEnabled();
+  }
+
   /** Returns a copy whose training data are placed as given. */
   public RunDescription withPlacement(DataPlacement placement) {
     return withData(data.withPlacement(placement));

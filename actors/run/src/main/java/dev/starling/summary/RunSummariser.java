@@ -29,7 +29,7 @@ public final class RunSummariser {
     RunMeasurements.Host host = measured.host();
     boolean hasCheckpoints =
         host.isRealTime()
-            && run.checkpoints().isOn()
+            && (run.checkpoints().isOn() || run.isSavedOnNodes())
             && measured.seconds() >= run.checkpoints().quietSeconds();
     return RunSummary.builder(identity(measured, version))
         .accuracy(AccuracySummary.of(measured.test(), worstSecondsTo80))

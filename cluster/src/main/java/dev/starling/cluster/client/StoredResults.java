@@ -12,6 +12,7 @@ import dev.starling.cluster.messages.RunResultBuilder;
 import dev.starling.cluster.messages.StoredOutcome;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,16 @@ public record StoredResults(
     // A node that was down while the run was resumed still has an earlier part.
     int part = copies.values().stream().mapToInt(StoredResults::partOf).max().orElse(0);
     copies.values().removeIf(copy -> partOf(copy) < part);
-    return copies.values().stream().findAny().map(any -> relocated(any, copies));
+    // Nodes that were apart may each have ended the run, and one may have lost its models.
+    Optional<StoredOutcome> best =
+        copies.values().stream()
+            .max(
+                Comparator.comparing(StoredOutcome::isUsable)
+                    .thenComparing(copy -> copy.finalEvent() instanceof RunEvent.Finished)
+                    .thenComparingDouble(copy -> copy.entry().seconds()));
+    best.ifPresent(
+        chosen -> copies.values().removeIf(copy -> !copy.entry().equals(chosen.entry())));
+    return best.map(chosen -> relocated(chosen, copies));
   }
 
   private static int partOf(StoredOutcome outcome) {

@@ -94,6 +94,10 @@ final class BackupQuery {
         .findFirst();
   }
 
+  List<CoordinatorMessage.Recalled> answers() {
+    return List.copyOf(answers.values());
+  }
+
   Optional<ReporterMessage.Sync> newest() {
     return answers.values().stream()
         .flatMap(answer -> answer.kept().stream())

@@ -39,12 +39,16 @@ final class CoordinatorProtocol {
 
   private final RunQueue queue = new RunQueue();
   private final QueueReplicas replicas;
+  private final QueueRecovery recovery;
 
   /** Requests that wait for the takeover, or for the last run's outcome to be stored. */
   private final Deque<CoordinatorMessage> deferred = new ArrayDeque<>();
 
   private Set<ActorRef<ReporterMessage>> all = Set.of();
   private Set<ActorRef<ReporterMessage>> reachable = Set.of();
+
+  /** The largest size of the cluster during the run in progress. */
+  private int mostNodes;
 
   /** Null once the coordinator has taken over. */
   private BackupQuery query;
@@ -82,6 +86,7 @@ final class CoordinatorProtocol {
             ports.clock(),
             ports.log());
     replicas = new QueueReplicas(coordinator, queue);
+    recovery = new QueueRecovery(queue, coordinator.clock());
     query = new BackupQuery(coordinator);
     timers.after(TICK, this::tick);
   }
@@ -91,12 +96,13 @@ final class CoordinatorProtocol {
       Set<ActorRef<ReporterMessage>> reachableNow, Set<ActorRef<ReporterMessage>> members) {
     reachable = reachableNow;
     all = members;
+    mostNodes = Math.max(mostNodes, all.size());
     if (query != null) {
       query.ask(reachable);
     } else if (lifecycle != null) {
       lifecycle.onNodes(reachable, all);
     }
-    replicas.replicate(reachable);
+    replicate();
     advance();
   }
 
@@ -105,8 +111,11 @@ final class CoordinatorProtocol {
       deferred.add(message);
     } else if (query != null && message instanceof CoordinatorMessage.Recalled recalled) {
       query.hear(recalled, reachable);
+    } else if (message instanceof CoordinatorMessage.Recalled recalled) {
+      onRecalled(recalled);
     } else if (message instanceof CoordinatorMessage.Replicated answer) {
       replicas.hear(answer);
+      answer.unwritten().forEach(this::refuseIfNew);
     } else if (last != null && message instanceof CoordinatorMessage.Receipt receipt) {
       last.onReceipt(receipt.client());
     } else if (lifecycle != null) {
@@ -135,10 +144,66 @@ final class CoordinatorProtocol {
       Optional.ofNullable(last).ifPresent(before -> before.deliverIfStored(reachable));
     } else if (last != null) {
       last.repeat(reachable);
+    } else {
+      sendQueue();
     }
-    replicas.replicate(reachable);
+    replicate();
     replicas.tellPlaces(reachable);
     tellStopped();
+  }
+
+  /**
+   * Also asks the nodes that have joined since the takeover for the queues that they have stored.
+   */
+  private void replicate() {
+    if (query == null) {
+      reachable.stream()
+          .filter(node -> !replicas.hasMerged(node))
+          .forEach(node -> node.tell(new ReporterMessage.Recall(syncs.term(), coordinator.self())));
+    }
+    replicas.replicate(reachable, Math.max(all.size(), recovery.awaitedNodes()));
+  }
+
+  private void onRecalled(CoordinatorMessage.Recalled recalled) {
+    if (!replicas.hasMerged(recalled.state().reporter())) {
+      List<QueuedRun> before = queue.all();
+      merge(recalled);
+      if (!queue.all().equals(before)) {
+        publishQueue();
+      }
+    }
+  }
+
+  private void merge(CoordinatorMessage.Recalled recalled) {
+    replicas.noteMerged(recalled.state().reporter(), recalled.restored().queue().ended());
+    recovery.merge(recalled.restored(), lifecycle != null);
+    dropEnded();
+    if (lifecycle != null && !lifecycle.run().isEndRequested()) {
+      queue.first().filter(QueuedRun::isStopped).ifPresent(run -> lifecycle.stop(run.stoppedBy()));
+    }
+  }
+
+  /** Drops the runs that a stale copy of the queue has brought back. */
+  private void dropEnded() {
+    for (QueuedRun run : queue.all()) {
+      if (queue.hasEnded(run.part()) && isInProgress(run)) {
+        lifecycle.abandon();
+      } else if (queue.hasEnded(run.part())) {
+        queue.remove(run.part());
+      }
+    }
+  }
+
+  private void refuseIfNew(CoordinatorMessage.Unwritten copy) {
+    queue
+        .find(copy.part().runId())
+        .filter(run -> run.part().equals(copy.part()) && !replicas.isConfirmed(run.part()))
+        .ifPresent(run -> {
+          log(run, "refused: " + copy.cause());
+          run.client().tell(new RunEvent.Refused(copy.cause()));
+          queue.discard(run.part());
+          publishQueue();
+        });
   }
 
   /** Takes the steps that the last event has made possible. */
@@ -146,11 +211,20 @@ final class CoordinatorProtocol {
     if (query != null && query.isAnsweredBy(all) && !query.awaitsUnlistedNode(all)) {
       syncs = new SyncSender(coordinator, query.term(), queue);
       query.newest().ifPresent(this::continueFrom);
+      concludeIfOver();
+      List<CoordinatorMessage.Recalled> answers = query.answers();
       query = null;
+      answers.forEach(this::onRecalled);
+    }
+    replicas.confirm(reachable);
+    recovery.check((int) reachable.stream().filter(replicas::hasMerged).count());
+    if (last != null && last.isKept() && !queue.hasEnded(last.outcome().part())) {
+      queue.noteEnded(last.outcome().part());
+      dropEnded();
     }
     concludeIfOver();
     while (query == null && (last == null || last.isAnnounced())) {
-      if (lifecycle == null && queue.first().isPresent() && (last == null || last.isSettled())) {
+      if (lifecycle == null && queue.first().filter(this::mayStart).isPresent()) {
         start(queue.first().get());
       } else if (deferred.isEmpty()) {
         return;
@@ -159,6 +233,12 @@ final class CoordinatorProtocol {
       }
       concludeIfOver();
     }
+  }
+
+  private boolean mayStart(QueuedRun next) {
+    return (last == null || last.isSettled())
+        && (next.isStopped()
+            || (replicas.isConfirmed(next.part()) && recovery.awaitedNodes() == 0));
   }
 
   private void continueFrom(ReporterMessage.Sync newest) {
@@ -178,6 +258,7 @@ final class CoordinatorProtocol {
       RunDescription run = newest.run().get(0);
       coordinator.log().warn("run {}: taking over from the previous coordinator", run.id());
       open(run, backup.secret(), backup.submitter(), backup.membershipEvents());
+      mostNodes = Math.max(all.size(), backup.nodes().size());
       String stoppedBy = queue.first().orElseThrow().stoppedBy();
       lifecycle.takeOver(stoppedBy, backup, query.statesIn(run, all), reachable, all);
     }
@@ -185,16 +266,26 @@ final class CoordinatorProtocol {
 
   private void start(QueuedRun next) {
     CoordinatorMessage.Submit submit = queue.submission(next.part()).orElseThrow();
-    RunDescription run = submit.run();
-    if (!next.isStopped()) {
+    Optional<String> obstacle = recovery.obstacle(next, submit.run());
+    if (!next.isStopped() && obstacle.isPresent()) {
+      log(next, obstacle.get());
+      conclude(
+          new RunOutcome(
+              next.part(), 0, new RunEvent.Failed(obstacle.get()), List.of(next.client())));
+    } else if (!next.isStopped()) {
+      RunDescription run = recovery.start(next, submit.run());
       RunSecret secret = submit.isSealed() ? RunSecret.draw() : RunSecret.NONE;
       open(run, secret, next.client(), MembershipEvents.NONE);
+      mostNodes = all.size();
       log(next, run.learners() + " learners on " + reachable.size() + " nodes");
+      if (next.starts() > 0) {
+        lifecycle.notice(run.checkpoints().restartText());
+      }
       lifecycle.onNodes(reachable, all);
       publishQueue();
     } else if (next.stoppedBy().isEmpty()) {
       next.client().tell(refusalOf(next));
-      queue.remove(next.part());
+      queue.discard(next.part());
       publishQueue();
     } else {
       conclude(new RunOutcome(next.part(), 0, refusalOf(next), List.of(next.client())));
@@ -204,10 +295,18 @@ final class CoordinatorProtocol {
   private void publishQueue() {
     if (lifecycle != null) {
       lifecycle.publish();
-      replicas.replicate(reachable);
     } else if (last != null) {
       last.storeAgain();
+      last.repeat(reachable);
+    } else {
+      sendQueue();
     }
+    replicate();
+  }
+
+  private void sendQueue() {
+    syncs.nextRound();
+    reachable.forEach(syncs::send);
   }
 
   private void log(QueuedRun run, String line) {
@@ -225,7 +324,28 @@ final class CoordinatorProtocol {
             new RunState(run, secret, client, membershipLog, coordinator.parts()));
   }
 
+  /** Returns whether a run without models is better started again than ended or continued. */
+  private boolean mayStartAgain(QueuedRun run) {
+    return !run.owner().isEmpty()
+        && !run.isStopped()
+        && !queue.hasEnded(run.part())
+        && queue
+            .submission(run.part())
+            .filter(submit -> !submit.run().privacy().isEnabled())
+            .isPresent();
+  }
+
   private void concludeIfOver() {
+    if (lifecycle != null
+        && lifecycle.hasLostAllModels()
+        && mayStartAgain(queue.first().orElseThrow())) {
+      lifecycle.notice("every node with a model has gone: the run will start again");
+      queue.follow(queue.first().orElseThrow(), lifecycle.run().follower());
+      lifecycle.abandon();
+      lifecycle = null;
+      recovery.await(mostNodes);
+      publishQueue();
+    }
     if (lifecycle != null && lifecycle.finalEvent().isPresent()) {
       RunState run = lifecycle.run();
       RunOutcome outcome =
@@ -311,7 +431,7 @@ final class CoordinatorProtocol {
     queue
         .find(release.part().runId())
         .filter(run -> run.isStopped() && !isInProgress(run))
-        .ifPresent(run -> queue.remove(run.part()));
+        .ifPresent(run -> queue.discard(run.part()));
   }
 
   private void onSubmit(CoordinatorMessage.Submit submit) {
@@ -324,10 +444,15 @@ final class CoordinatorProtocol {
                 replicas.results().stream().map(WaitingRun::runId).collect(Collectors.toSet()));
     if (refusal.isPresent()) {
       submit.submitter().tell(new RunEvent.Refused(refusal.get()));
-    } else if (isNew && queue.active().size() > 1) {
-      log(
-          queue.find(submit.run().id()).orElseThrow(),
-          "waits at place " + (queue.active().size() - 1));
+    } else if (isNew && (queue.active().size() > 1 || !submit.owner().isEmpty())) {
+      if (!submit.owner().isEmpty()) {
+        replicas.awaitCopies(RunPart.of(submit.run()));
+      }
+      if (queue.active().size() > 1) {
+        log(
+            queue.find(submit.run().id()).orElseThrow(),
+            "waits at place " + (queue.active().size() - 1));
+      }
       publishQueue();
     }
   }
@@ -361,10 +486,10 @@ final class CoordinatorProtocol {
   private void onStopNodes(CoordinatorMessage.StopNodes request) {
     if (request.node().isEmpty()) {
       syncs.shutDownAfterRun();
+      queue.all().forEach(run -> stop(run.part().runId(), request.by()));
       if (lifecycle == null) {
         stopAll();
       }
-      queue.all().forEach(run -> stop(run.part().runId(), request.by()));
       return;
     }
     for (ActorRef<ReporterMessage> reporter : reachable) {

@@ -61,6 +61,14 @@ final class RunConclusion {
             || informed.containsAll(end.result().on(members.get()).nodes()));
   }
 
+  /** Returns whether a node has the outcome with a model, if the run has any. */
+  boolean isKept() {
+    return informed.stream()
+        .anyMatch(node ->
+            !(outcome.finalEvent() instanceof RunEvent.Finished end)
+                || end.result().hasModelsOn(end.result().nodes().indexOf(node)));
+  }
+
   void noteLeaving(RunNode node) {
     leaving.add(node.reporter());
   }

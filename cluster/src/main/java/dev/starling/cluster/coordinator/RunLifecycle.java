@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * The state machine of one run: prepares every node, starts the learners and then the clocks,
@@ -65,6 +66,9 @@ final class RunLifecycle {
 
   /** The user who has stopped the run; empty unless that user is not the owner. */
   private String stoppedBy = "";
+
+  /** Whether the run has failed only for lack of nodes. */
+  private boolean isDeserted;
 
   /** Null until the run is over. */
   private RunEvent finalEvent;
@@ -128,6 +132,34 @@ final class RunLifecycle {
   }
 
   /**
+   * Returns whether the run has no model left, and would fail or go on with untrained ones.
+   * Learners may still find checkpoints in {@code checkpoint.dir}, or with their local data.
+   */
+  boolean hasLostAllModels() {
+    if (finalEvent != null) {
+      return isDeserted;
+    }
+    return run.isRunning()
+        && !run.isPinned()
+        && !run.description().checkpoints().isOn()
+        && IntStream.range(0, run.size()).allMatch(this::lacksModel);
+  }
+
+  private boolean lacksModel(int learner) {
+    return run.membershipLog()
+            .returns()
+            .lossOf(learner)
+            .filter(loss -> !loss.isHandedOver() || run.learnerSlots().home(learner) == null)
+            .isPresent()
+        && !moves.isModelUnderWay();
+  }
+
+  /** Ends the run with an event that the nodes do not store. */
+  void abandon() {
+    finalEvent = new RunEvent.Unknown(run.id());
+  }
+
+  /**
    * Invites the reachable nodes, and removes those that are not among {@code all}, the remaining
    * members.
    */
@@ -165,7 +197,7 @@ final class RunLifecycle {
     }
     onChanged();
     if (run.nodes().isEmpty()) {
-      fail("no node is left", FaultKind.OTHER);
+      failDeserted("no node is left");
     } else if (run.isPinned() && run.hasNotBegun()) {
       failForPinned(node.name());
     }
@@ -652,8 +684,13 @@ final class RunLifecycle {
     if (run.learnerSlots().missing().count() < run.size()) {
       finalEvent = new RunEvent.Finished(run.result(stoppedBy));
     } else {
-      fail("every node that had a learner has gone", FaultKind.OTHER);
+      failDeserted("every node that had a learner has gone");
     }
+  }
+
+  private void failDeserted(String cause) {
+    isDeserted |= finalEvent == null;
+    fail(cause, FaultKind.OTHER);
   }
 
   /** Ends the run without a result; {@code cause} is one line. */

@@ -5,12 +5,16 @@ import dev.starling.cluster.messages.CoordinatorMessage.Submit;
 import dev.starling.cluster.messages.QueuedRun;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunPart;
+import dev.starling.cluster.messages.StoredQueue;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 
 /**
@@ -29,6 +33,9 @@ final class RunQueue {
   /** Two runs with one id would share their directory and their frames. */
   private final Set<RunPart> used = new HashSet<>();
 
+  /** The runs that no node's stale copy of the queue may bring back, oldest first. */
+  private final SequencedSet<RunPart> ended = new LinkedHashSet<>();
+
   /**
    * Appends a run. A client may repeat its submission, which then keeps its place.
    *
@@ -45,8 +52,9 @@ final class RunQueue {
     // A resumed run does not wait for the turn of a part that was stopped in the queue.
     find(part.runId())
         .filter(old -> old.part().number() < part.number() && !active().contains(old))
-        .ifPresent(old -> remove(old.part()));
+        .ifPresent(old -> discard(old.part()));
     if (used.contains(part)
+        || ended.contains(part)
         || find(part.runId()).isPresent()
         || (part.number() == 0 && unfetched.contains(part.runId()))) {
       return Optional.of(
@@ -65,7 +73,7 @@ final class RunQueue {
               .formatted(MAX_RUNS, unfetched.size(), runs.size()));
     }
     restore(
-        new QueuedRun(part, submit.owner(), submit.submitter(), false, ""), Optional.of(submit));
+        new QueuedRun(part, submit.owner(), submit.submitter(), false, "", 0), Optional.of(submit));
     return Optional.empty();
   }
 
@@ -89,7 +97,12 @@ final class RunQueue {
         .filter(run -> !run.isStopped())
         .map(run ->
             new QueuedRun(
-                run.part(), run.owner(), run.client(), true, by.equals(run.owner()) ? "" : by))
+                run.part(),
+                run.owner(),
+                run.client(),
+                true,
+                by.equals(run.owner()) ? "" : by,
+                run.starts()))
         .ifPresent(run -> runs.put(run.part(), run));
   }
 
@@ -97,7 +110,80 @@ final class RunQueue {
   void follow(QueuedRun run, ActorRef<RunEvent> client) {
     runs.put(
         run.part(),
-        new QueuedRun(run.part(), run.owner(), client, run.isStopped(), run.stoppedBy()));
+        new QueuedRun(
+            run.part(), run.owner(), client, run.isStopped(), run.stoppedBy(), run.starts()));
+  }
+
+  void noteStart(QueuedRun run) {
+    setStarts(run, run.starts() + 1);
+  }
+
+  private void setStarts(QueuedRun run, int starts) {
+    runs.put(
+        run.part(),
+        new QueuedRun(
+            run.part(), run.owner(), run.client(), run.isStopped(), run.stoppedBy(), starts));
+  }
+
+  /**
+   * Adds the runs of a restarted node's queue that this queue lacks, each before the runs that
+   * follow it there. Takes over the stops and starts that only that node knows of.
+   *
+   * @param isBusy whether the first run is in progress, and so keeps its place
+   * @return whether a run has been added
+   */
+  boolean merge(List<QueuedRun> offered, List<Submit> submitted, boolean isBusy) {
+    List<QueuedRun> order = new ArrayList<>(all());
+    int place = order.size();
+    for (QueuedRun run : offered.reversed()) {
+      int known = order.stream().map(QueuedRun::part).toList().indexOf(run.part());
+      Optional<Submit> submission =
+          submitted.stream().filter(each -> RunPart.of(each.run()).equals(run.part())).findAny();
+      if (known >= 0) {
+        place = Math.min(place, Math.max(known, isBusy ? 1 : 0));
+      } else if (submission.isPresent()
+          && !hasEnded(run.part())
+          && find(run.part().runId()).isEmpty()) {
+        order.add(place, run);
+      } else {
+        continue;
+      }
+      submission.ifPresent(submit -> submissions.putIfAbsent(run.part(), submit));
+    }
+    boolean hasGrown = order.size() > runs.size();
+    runs.clear();
+    order.forEach(run -> runs.put(run.part(), run));
+    for (QueuedRun run : offered) {
+      QueuedRun known = runs.get(run.part());
+      if (known != null) {
+        setStarts(known, Math.max(known.starts(), run.starts()));
+        if (run.isStopped()) {
+          stop(run.part().runId(), run.stoppedBy());
+        }
+      }
+    }
+    return hasGrown;
+  }
+
+  /** Notes that a run has ended for good. It may still be in the queue, from a stale copy. */
+  void noteEnded(RunPart part) {
+    if (ended.add(part) && ended.size() > StoredQueue.MAX_ENDED) {
+      ended.removeFirst();
+    }
+  }
+
+  boolean hasEnded(RunPart part) {
+    return ended.contains(part);
+  }
+
+  List<RunPart> ended() {
+    return List.copyOf(ended);
+  }
+
+  /** Removes a run that leaves no outcome. */
+  void discard(RunPart part) {
+    remove(part);
+    noteEnded(part);
   }
 
   void remove(RunPart part) {

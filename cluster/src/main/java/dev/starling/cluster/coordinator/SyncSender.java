@@ -28,6 +28,10 @@ final class SyncSender {
     return ++sequence;
   }
 
+  long term() {
+    return term;
+  }
+
   boolean hasApplied(NodeState state, long round) {
     return state.term() == term && state.applied() >= round;
   }
@@ -44,6 +48,11 @@ final class SyncSender {
   void send(
       ActorRef<ReporterMessage> node, List<RunDescription> run, RunBackup backup, NodePlan plan) {
     send(node, run, List.of(backup), List.of(plan), List.of());
+  }
+
+  /** Sends only the queue. */
+  void send(ActorRef<ReporterMessage> node) {
+    send(node, List.of(), List.of(), List.of(), List.of());
   }
 
   void send(ActorRef<ReporterMessage> node, RunOutcome outcome) {

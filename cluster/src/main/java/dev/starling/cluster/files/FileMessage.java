@@ -34,16 +34,30 @@ public interface FileMessage extends ControlMessage {
   /** A learner's checkpoints whose sequence number exceeds {@code sequence}. */
   record NewerCheckpoint(Store store, int learner, long sequence) implements FileSet {}
 
-  /** The location of a run's checkpoints on each node. */
+  /** The location of a run's checkpoints on each node; an empty directory is the node's own. */
   record Store(String directory, String runId, long runKey) implements ControlMessage {
     static Store of(RunDescription run) {
       return new Store(run.checkpoints().directory(), run.id(), run.key());
+    }
+
+    Store on(NodeCheckpoints node) {
+      return directory.isEmpty() ? new Store(node.root().toString(), runId, runKey) : this;
     }
 
     CheckpointFiles open() {
       return CheckpointFiles.ofRun(Path.of(directory), runId, runKey);
     }
   }
+
+  /** Where a node has the files of a queued run. It stores this record, and never sends it. */
+  record KeptFiles(List<Kept> sets) implements FileMessage {}
+
+  /**
+   * One set of {@link KeptFiles}.
+   *
+   * @param paths parallel to {@code listing}
+   */
+  record Kept(OfRun set, List<FileEntry> listing, List<String> paths) {}
 
   /** Answered by a {@link Listing}, which is empty if the server lacks the files. */
   record ListFiles(FileSet set) implements FileMessage {}

@@ -63,6 +63,7 @@ final class FileServer {
   private static final Logger LOG = LoggerFactory.getLogger(FileServer.class);
 
   private final Optional<SharedFolder> data;
+  private final NodeCheckpoints checkpoints;
   private final NanoClock clock;
   private final Deque<AttachmentsAt> submitters = new ConcurrentLinkedDeque<>();
   private volatile Map<String, Map<String, Path>> attachmentsByRun = Map.of();
@@ -76,12 +77,18 @@ final class FileServer {
   final Map<FileMessage.OfRun, ListedFiles> prefetched = new ConcurrentHashMap<>();
 
   FileServer(Optional<SharedFolder> sharedData, NanoClock clock) {
+    this(sharedData, new NodeCheckpoints(Path.of("")), clock);
+  }
+
+  FileServer(Optional<SharedFolder> sharedData, NodeCheckpoints checkpoints, NanoClock clock) {
+    this.checkpoints = checkpoints;
     data = sharedData;
     this.clock = clock;
   }
 
-  static FileServer startOnNode(ActorSystem<?> system, Optional<SharedFolder> sharedData) {
-    FileServer server = new FileServer(sharedData, SystemNanoClock.INSTANCE);
+  static FileServer startOnNode(
+      ActorSystem<?> system, Optional<SharedFolder> sharedData, NodeCheckpoints checkpoints) {
+    FileServer server = new FileServer(sharedData, checkpoints, SystemNanoClock.INSTANCE);
     spawn(
         system,
         call ->
@@ -137,6 +144,15 @@ final class FileServer {
     sentData = Map.copyOf(inputs);
   }
 
+  /** Goes on serving the sent data of a run when other runs are opened. */
+  void keepData(String runId) {
+    sentData.forEach((set, files) -> {
+      if (set instanceof FileMessage.OfRun ofRun && ofRun.runId().equals(runId)) {
+        prefetched.put(ofRun, files);
+      }
+    });
+  }
+
   /** Returns the address of the submitter that has announced attachments of a run. */
   Optional<String> submitterOf(String runId) {
     return submitters.stream()
@@ -145,11 +161,15 @@ final class FileServer {
         .findFirst();
   }
 
-  /** Answers on a node, which does not give one submitter the data of another. */
+  /**
+   * Answers on a node, which does not give one submitter the data of another, nor any checkpoint.
+   */
   FileMessage answer(FileMessage request, boolean isFromMember) {
-    return isFromMember || !isFor(FileMessage.SentData.class, request)
+    return isFromMember
+            || !(isFor(FileMessage.SentData.class, request)
+                || isFor(NewerCheckpoint.class, request))
         ? answer(request)
-        : new Declined("it passes sent data only to the nodes of its cluster");
+        : new Declined("it passes sent data and checkpoints only to the nodes of its cluster");
   }
 
   FileMessage answer(FileMessage request) {
@@ -210,6 +230,7 @@ final class FileServer {
       // The names sort as the numbers do.
       newer
           .store()
+          .on(checkpoints)
           .open()
           .bySequence(newer.learner())
           .tailMap(newer.sequence(), false)
@@ -238,7 +259,7 @@ final class FileServer {
   }
 
   private SurveyPage survey(SurveyCheckpoints asked) {
-    CheckpointFiles store = asked.store().open();
+    CheckpointFiles store = asked.store().on(checkpoints).open();
     List<CheckpointSurvey> found = new ArrayList<>();
     long startNs = clock.nanoTime();
     int next = asked.first();

@@ -10,6 +10,8 @@ import dev.starling.checkpoint.DamagedCheckpointException;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.files.FileMessage.FileEntry;
+import dev.starling.cluster.files.FileMessage.Kept;
+import dev.starling.cluster.files.FileMessage.KeptFiles;
 import dev.starling.cluster.files.FileMessage.NewerCheckpoint;
 import dev.starling.cluster.files.FileMessage.Store;
 import dev.starling.data.DataException;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +45,7 @@ public final class NodeFiles {
   private final FileServer server;
   private final NodeAttachments attachments;
   private final DataReceiver data;
+  private final NodeCheckpoints checkpoints;
   private final boolean acceptsCode;
   private final Set<String> silentPeers = ConcurrentHashMap.newKeySet();
   private CompletableFuture<Void> lastFetch = CompletableFuture.completedFuture(null);
@@ -50,7 +54,12 @@ public final class NodeFiles {
   private volatile Map<SourceSpec, SourceSpec> localSources = Map.of();
 
   private NodeFiles(
-      ActorSystem<?> system, FileServer server, DataReceiver data, boolean acceptsCode) {
+      ActorSystem<?> system,
+      FileServer server,
+      DataReceiver data,
+      NodeCheckpoints checkpoints,
+      boolean acceptsCode) {
+    this.checkpoints = checkpoints;
     this.acceptsCode = acceptsCode;
     this.data = data;
     this.system = system;
@@ -68,13 +77,16 @@ public final class NodeFiles {
       Optional<Path> folder,
       boolean isShared,
       boolean acceptsCode,
-      DataCache cache) {
+      DataCache cache,
+      NodeCheckpoints checkpoints) {
     FileServer server =
         FileServer.startOnNode(
             system,
-            folder.filter(any -> isShared).map(root -> new SharedFolder(root, cache.root())));
+            folder.filter(any -> isShared).map(root -> new SharedFolder(root, cache.root())),
+            checkpoints);
     NodeFiles files =
-        new NodeFiles(system, server, new DataReceiver(server, folder, cache), acceptsCode);
+        new NodeFiles(
+            system, server, new DataReceiver(server, folder, cache), checkpoints, acceptsCode);
     cache.deletePartial();
     Adapter.toClassic(system).registerOnTermination((Runnable) cache::deletePartial);
     Adapter.toClassic(system).registerOnTermination((Runnable) files.attachments::deleteDownloads);
@@ -123,6 +135,7 @@ public final class NodeFiles {
     }
     List<RemoteFiles> sources = new ArrayList<>(peers());
     sources.add(RemoteFiles.at(system, "the submitter", submitter));
+    addOwnCopy(run, sources);
     try {
       if (Attachments.areNamedBy(run)) {
         data.prefetch(new FileMessage.Attached(run.id()), sources);
@@ -138,6 +151,51 @@ public final class NodeFiles {
           .warn(
               "run {}: its submitter must stay until it starts: {}", run.id(), error.getMessage());
       return false;
+    }
+  }
+
+  /**
+   * Keeps the files of the run that has just been opened, as those of a queued run; blocks. Returns
+   * false if the cache cannot take the attachments.
+   */
+  public boolean keepOpened(RunDescription run) {
+    server.keepData(run.id());
+    FileMessage.Attached attached = new FileMessage.Attached(run.id());
+    try {
+      if (Attachments.areNamedBy(run)) {
+        data.prefetch(attached, List.of(new RemoteFiles("this node", server::answer)));
+      }
+      return true;
+    } catch (DataException error) {
+      return false;
+    }
+  }
+
+  /** Returns where the node has the files of a queued run. */
+  public KeptFiles keptOf(String runId) {
+    List<Kept> sets = new ArrayList<>();
+    server.prefetched.forEach((set, files) -> {
+      if (set.runId().equals(runId)) {
+        sets.add(
+            new Kept(
+                set,
+                files.listing(),
+                files.listing().stream()
+                    .map(file -> files.paths().get(file.name()).toAbsolutePath().toString())
+                    .toList()));
+      }
+    });
+    return new KeptFiles(List.copyOf(sets));
+  }
+
+  /** Serves the files of {@link #keptOf} after a restart. Their checksums are tested on use. */
+  public void restore(KeptFiles files) {
+    for (Kept kept : files.sets()) {
+      Map<String, Path> paths = new TreeMap<>();
+      for (int i = 0; i < kept.paths().size(); i++) {
+        paths.put(kept.listing().get(i).name(), Path.of(kept.paths().get(i)));
+      }
+      server.prefetched.put(kept.set(), new ListedFiles(kept.listing(), paths));
     }
   }
 
@@ -190,6 +248,7 @@ public final class NodeFiles {
                     fetchCheckpoint(
                         peers().stream().map(peer -> peer.unlessIn(silentPeers)).toList(),
                         Store.of(run),
+                        Store.of(run).on(checkpoints),
                         learner,
                         onUnfit),
                 system.dispatchers().lookup(DispatcherSelector.blocking()));
@@ -197,32 +256,32 @@ public final class NodeFiles {
   }
 
   static void fetchCheckpoint(
-      List<RemoteFiles> peers, Store store, int learner, Consumer<String> onUnfit) {
+      List<RemoteFiles> peers, Store store, Store own, int learner, Consumer<String> onUnfit) {
     if (peers.isEmpty()) {
       return;
     }
     long sequence;
     try {
-      sequence = store.open().newest(learner).checkpoint().map(Checkpoint::sequence).orElse(-1L);
+      sequence = own.open().newest(learner).checkpoint().map(Checkpoint::sequence).orElse(-1L);
     } catch (IOException error) {
       onUnfit.accept("cannot read this node's checkpoints: " + error.getMessage());
       return;
     }
     for (RemoteFiles peer : peers) {
-      sequence = fetchNewer(peer, new NewerCheckpoint(store, learner, sequence), onUnfit);
+      sequence = fetchNewer(peer, new NewerCheckpoint(store, learner, sequence), own, onUnfit);
     }
   }
 
   /** Returns the sequence number of the newest intact checkpoint that this node has afterwards. */
   private static long fetchNewer(
-      RemoteFiles peer, NewerCheckpoint newer, Consumer<String> onUnfit) {
+      RemoteFiles peer, NewerCheckpoint newer, Store own, Consumer<String> onUnfit) {
     try {
       List<FileEntry> files = peer.list(newer);
       for (int index = files.size() - 1; index >= 0; index--) {
         ByteArrayOutputStream image = new ByteArrayOutputStream();
         peer.copy(newer, files.get(index), image, offset -> {});
         try {
-          return newer.store().open().saveOverDamaged(ByteBuffer.wrap(image.toByteArray()));
+          return own.open().saveOverDamaged(ByteBuffer.wrap(image.toByteArray()));
         } catch (DamagedCheckpointException damaged) {
           onUnfit.accept(peer.name() + ": " + damaged.getMessage());
         }

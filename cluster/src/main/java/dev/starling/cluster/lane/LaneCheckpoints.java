@@ -17,8 +17,8 @@ import org.agrona.concurrent.NanoClock;
 /**
  * Checkpoints the learners of a lane round-robin, at most one per duty cycle and evenly spaced, so
  * that each is saved once per interval and the disk load is even. If the disk falls behind, the
- * rotation waits: all learners are then saved less often, but equally often. Used by the lane's
- * thread.
+ * rotation waits: all learners are then saved less often, but equally often. So does it while
+ * automatic checkpoints have used up their {@link CheckpointBudget}. Used by the lane's thread.
  */
 final class LaneCheckpoints {
   private static final double NANOS = 1e9;
@@ -33,6 +33,7 @@ final class LaneCheckpoints {
   private final long quietNs;
   private final boolean isAutomatic;
   private final PreparedRun.Listener listener;
+  private final CheckpointBudget budget = new CheckpointBudget();
   private boolean hasGivenUp;
   private long nextNs = Long.MAX_VALUE;
   private int slot;
@@ -69,6 +70,10 @@ final class LaneCheckpoints {
       return 0;
     }
     log.add(LaneCounter.CHECKPOINTS_FAILED, saver.takeFailed());
+    if (isAutomatic && !budget.allowsAnother(run.partTimeNs(), saver.lastWriteNs())) {
+      schedule();
+      return 0;
+    }
     LearnerSlot learnerSlot = run.learnerSlots().nextFrom(slot);
     if (learnerSlot == null) {
       slot = 0;
@@ -114,7 +119,9 @@ final class LaneCheckpoints {
     }
     log.add(LaneCounter.CHECKPOINTS, 1);
     log.add(LaneCounter.CHECKPOINT_BYTES, bytes);
-    log.spendWithin(LaneCounter.CHECKPOINT_NS, clock.nanoTime() - startNs);
+    long copyNs = clock.nanoTime() - startNs;
+    log.spendWithin(LaneCounter.CHECKPOINT_NS, copyNs);
+    budget.charge(copyNs);
     return true;
   }
 

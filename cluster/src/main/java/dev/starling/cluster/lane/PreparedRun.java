@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * One node's state for a run, shared by all its lanes: the assembly from which they build learners,
@@ -43,6 +44,7 @@ public final class PreparedRun {
   private volatile boolean measuring;
   private volatile Anneal anneal = Anneal.NONE;
   private volatile CheckpointFetch fetch = CheckpointFetch.NONE;
+  private volatile boolean prefersPeers;
   private final EgressLimit egress;
   private final InjectedFaults faults;
   private NodeControl control;
@@ -143,13 +145,21 @@ public final class PreparedRun {
     fetch = fromPeers;
   }
 
+  /**
+   * Lets a lost learner restart from its peers' models. A checkpoint on a disk that is not shared
+   * dates from the learner's last stay on this node, which may be long ago.
+   */
+  public void preferPeersToCheckpoints() {
+    prefersPeers = true;
+  }
+
   /** Looks up, without blocking, the state from which a restarted learner can resume. */
   CompletionStage<StartingState> find(int learner, int incarnation) {
-    if (saver == null) {
+    boolean beginsPart = incarnation == description().checkpoints().firstIncarnation();
+    if (saver == null || (prefersPeers && !beginsPart)) {
       return CompletableFuture.completedFuture(StartingState.NEXT_PUSH);
     }
     // After a loss, the newest checkpoint is on the lost node, and asking would delay the recovery.
-    boolean beginsPart = incarnation == description().checkpoints().firstIncarnation();
     return (beginsPart ? fetch : CheckpointFetch.NONE)
         .fetch(description(), learner, reason -> listener.onUnfit(learner, reason))
         .thenCompose(fetched -> saver.find(learner))
@@ -184,7 +194,9 @@ public final class PreparedRun {
     }
     Path directory = Path.of(run.checkpoints().directory());
     return CheckpointQueue.start(
-        CheckpointFiles.ofRun(directory, run.id(), run.key()), listener::onUnsaved);
+        CheckpointFiles.ofRun(directory, run.id(), run.key()),
+        listener::onUnsaved,
+        SystemNanoClock.INSTANCE);
   }
 
   /**

@@ -21,6 +21,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         ClusterStatus.class,
         RunBackup.class,
         StoredOutcome.class,
+        StoredQueue.class,
         ModelPart.class,
         LinksRead.class,
         MessagePart.class,

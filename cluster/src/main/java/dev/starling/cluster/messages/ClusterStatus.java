@@ -81,6 +81,11 @@ public record ClusterStatus(
    */
   public record WaitingRun(String runId, String owner, double seconds, String exit) {}
 
+  /** Returns the runs that wait. The first of the queue does so too while it awaits the nodes. */
+  public List<QueuedRun> behind() {
+    return queue.stream().filter(run -> !run.part().runId().equals(runId)).toList();
+  }
+
   /** Returns a run that is in progress or waits for its turn. */
   public Optional<QueuedRun> queued(String id) {
     return queue.stream().filter(run -> run.part().runId().equals(id)).findFirst();

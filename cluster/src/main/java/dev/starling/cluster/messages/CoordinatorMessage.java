@@ -57,13 +57,20 @@ public interface CoordinatorMessage extends ControlMessage {
    * @param received the queued runs whose submissions the node has
    * @param ready those for which it needs nothing more from their submitters
    * @param results the finished runs that it stores
+   * @param unwritten those of {@code received} that it could not write to its disk
+   * @param ended repeats those of the request
    */
   record Replicated(
       ActorRef<ReporterMessage> reporter,
       List<RunPart> received,
       List<RunPart> ready,
-      List<ClusterStatus.WaitingRun> results)
+      List<ClusterStatus.WaitingRun> results,
+      List<Unwritten> unwritten,
+      List<RunPart> ended)
       implements CoordinatorMessage {}
+
+  /** A submission that a node could not store; {@code cause} is one line that names the node. */
+  record Unwritten(RunPart part, String cause) {}
 
   /**
    * Makes {@code follower} the only receiver of a run's events. For a finished run, only the final
@@ -118,6 +125,7 @@ public interface CoordinatorMessage extends ControlMessage {
       boolean isAccepted,
       List<ReporterMessage.Sync> kept,
       List<Submit> submissions,
+      RestoredQueue restored,
       NodeState state)
       implements CoordinatorMessage {}
 

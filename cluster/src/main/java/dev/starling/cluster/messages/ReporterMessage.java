@@ -27,7 +27,7 @@ public interface ReporterMessage extends ControlMessage {
    *     the receiver has confirmed it
    * @param backup the state of that run
    * @param plan the receiver's part in that run
-   * @param outcome the last run, if none is in progress
+   * @param outcome the last run, if there is one and none is in progress
    * @param queue the run in progress, and then those that wait
    * @param isLast whether the cluster is to shut down after the run
    */
@@ -66,8 +66,14 @@ public interface ReporterMessage extends ControlMessage {
   /** Carries the submission of a run that the latest {@link Sync} has in its queue. */
   record Replicate(CoordinatorMessage.Submit submission) implements ReporterMessage {}
 
-  /** Asks a node for its {@link CoordinatorMessage.Replicated}, once per second. */
-  record ListRuns(ActorRef<CoordinatorMessage> replyTo) implements ReporterMessage {}
+  /**
+   * Asks a node for its {@link CoordinatorMessage.Replicated}, once per second.
+   *
+   * @param nodes the size of the cluster; 0 until the coordinator has merged the node's queue
+   * @param ended runs that have ended, of which the node may not have heard
+   */
+  record ListRuns(ActorRef<CoordinatorMessage> replyTo, int nodes, List<RunPart> ended)
+      implements ReporterMessage {}
 
   /** Carries a point of the learning curve, which every node stores. */
   record CurvePoint(RunPart part, RunProgress progress) implements ReporterMessage {}

@@ -7,6 +7,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
 import akka.serialization.SerializationExtension;
 import dev.starling.actor.ControlMessage;
+import dev.starling.cluster.files.FileMessage;
 import dev.starling.kryo.MalformedMessageException;
 import dev.starling.kryo.MessageSchema;
 import dev.starling.kryo.StoredMessageReader;
@@ -21,7 +22,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The file format of the messages among a node's unfetched results, which every later build reads.
+ * The file format of the messages in a node's store, its queue and its unfetched results, which
+ * every later build reads.
  *
  * <p>A file of format 2 has the line {@code starling results 2 LENGTH}, a {@link MessageSchema} of
  * that length, and the serialized message. Format 1, of release 0.8, is the message alone, and its
@@ -37,7 +39,13 @@ public record ResultFormat(ActorSystem<?> system) {
    * that lack it. The key is the class without its package, a dot and the component.
    */
   private static final Map<String, Object> ADDED =
-      Map.of("NodeDeparture.stoppedBy", "", "RunDescription$Data.extendsKnots", false);
+      Map.of(
+          "NodeDeparture.stoppedBy",
+          "",
+          "RunDescription$Data.extendsKnots",
+          false,
+          "Checkpoints.restarts",
+          0);
 
   private static final Map<String, List<String>> POSITIONS =
       Map.of("CounterTotals.counts", CounterTotals.names());
@@ -55,7 +63,15 @@ public record ResultFormat(ActorSystem<?> system) {
   private record Header(MessageSchema schema, int bytes) {
     StoredMessageReader reader() {
       return new StoredMessageReader(
-          List.of(StoredOutcome.class, LinksRead.class), schema, ADDED, POSITIONS);
+          List.of(
+              StoredOutcome.class,
+              LinksRead.class,
+              StoredQueue.class,
+              CoordinatorMessage.Submit.class,
+              FileMessage.KeptFiles.class),
+          schema,
+          ADDED,
+          POSITIONS);
     }
   }
 

@@ -66,6 +66,11 @@ public record RunResult(
     return Arrays.stream(nodeByLearner).anyMatch(node -> node >= 0);
   }
 
+  /** Returns whether any learner is on the node with this index; false for -1. */
+  public boolean hasModelsOn(int index) {
+    return index >= 0 && Arrays.stream(nodeByLearner).anyMatch(node -> node == index);
+  }
+
   /** Returns a copy restricted to the given reachable nodes. */
   public RunResult on(Set<ActorRef<ReporterMessage>> reachable) {
     List<ActorRef<ReporterMessage>> remaining = nodes.stream().filter(reachable::contains).toList();

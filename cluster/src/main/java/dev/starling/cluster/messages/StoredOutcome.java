@@ -19,6 +19,11 @@ public record StoredOutcome(RunDescription run, String owner, RunEvent finalEven
     return "curve-" + part + ".csv";
   }
 
+  /** Returns whether this copy suffices for a fetch: it has a model, or the run has none. */
+  public boolean isUsable() {
+    return !(finalEvent instanceof RunEvent.Finished end) || end.result().hasModelsOn(node);
+  }
+
   public ClusterStatus.WaitingRun entry() {
     return finalEvent instanceof RunEvent.Finished end
         ? new ClusterStatus.WaitingRun(

@@ -187,6 +187,7 @@ final class NodeStart {
       cluster
           .subscriptions()
           .tell(Subscribe.create(context.spawn(upListener(), "up"), SelfUp.class));
+      ResultStore store = new ResultStore(system, settings.results());
       NodeContext parts =
           new NodeContext(
               settings.name(),
@@ -205,8 +206,9 @@ final class NodeStart {
                   new DataCache(
                       settings.dataCache(),
                       settings.cluster() + "-" + settings.name(),
-                      settings.dataCacheBytes())),
-              new ResultStore(system, settings.results()),
+                      settings.dataCacheBytes()),
+                  store.checkpoints()),
+              store,
               settings.redactsErrors(),
               inputLogs,
               membership,

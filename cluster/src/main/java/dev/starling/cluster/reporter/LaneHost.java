@@ -20,9 +20,12 @@ import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.NodeState;
+import dev.starling.cluster.messages.QueuedRun;
 import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.RestoredQueue;
 import dev.starling.cluster.messages.RunPart;
 import dev.starling.cluster.messages.StoredOutcome;
+import dev.starling.cluster.messages.StoredQueue;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.LoadProgress;
@@ -32,13 +35,13 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import java.time.Duration;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -73,7 +76,7 @@ final class LaneHost implements RunHost {
   private final BitSet starting = new BitSet();
 
   /** The queued runs whose results are to be stored. */
-  private final Set<RunPart> owned = new HashSet<>();
+  private List<RunPart> owned = List.of();
 
   /** The run whose final models the lanes have; null without one. */
   private RunPart ended;
@@ -124,15 +127,27 @@ final class LaneHost implements RunHost {
     if (description.data().placement().isUndivided()) {
       tasks.whenDone(
           load(() ->
-              node.files().open(description, local -> RunAssembly.countOwn(local, node.data()))),
+              node.files().open(description, here -> RunAssembly.countOwn(here, node.data()))),
           listener::onCounted);
       return;
     }
+    boolean isOwned = owned.contains(RunPart.of(description));
+    RunDescription local = isOwned ? node.results().begin(description) : description;
     LaneListener fromLanes =
         new LaneListener(description.id(), listener, tasks.asReporter(), errors, log);
     tasks.whenDone(
-        load(() -> new PreparedRun(assemble(description), secret, node.inputLogs(), fromLanes)),
-        this::onOpened);
+        load(() -> new PreparedRun(assemble(local), secret, node.inputLogs(), fromLanes)),
+        opened -> {
+          opened.fetchCheckpointsWith(
+              (_, learner, onUnfit) -> node.files().fetchCheckpoint(description, learner, onUnfit));
+          if (description.isSavedOnNodes() && !description.data().placement().isLocal()) {
+            opened.preferPeersToCheckpoints();
+          }
+          if (isOwned) {
+            keepFiles(description.id(), () -> node.files().keepOpened(description));
+          }
+          onOpened(opened);
+        });
   }
 
   private RunAssembly assemble(RunDescription description) {
@@ -165,7 +180,6 @@ final class LaneHost implements RunHost {
   private void onOpened(PreparedRun opened) {
     run = opened;
     ended = null;
-    opened.fetchCheckpointsWith(node.files()::fetchCheckpoint);
     loading = opened.loading();
     readiness = null;
     accumulator = exchange.prepare(run, node.name());
@@ -382,28 +396,55 @@ final class LaneHost implements RunHost {
   }
 
   @Override
-  public void retain(List<RunPart> queue) {
-    node.results().retain(queue);
-    owned.retainAll(queue);
-    node.files().retainPrefetched(queue.stream().map(RunPart::runId).toList());
+  public RestoredQueue restoreQueue() {
+    return node.results().restore(node.files()::restore);
   }
 
   @Override
-  public void accept(CoordinatorMessage.Submit submission, boolean isWaiting, Runnable ready) {
+  public void storeQueue(StoredQueue queue) {
+    node.results().storeQueue(queue);
+    owned = queue.runs().stream().map(QueuedRun::part).toList();
+    node.files().retainPrefetched(owned.stream().map(RunPart::runId).toList());
+  }
+
+  @Override
+  public void accept(
+      CoordinatorMessage.Submit submission,
+      boolean isWaiting,
+      Consumer<Optional<String>> written,
+      Runnable ready) {
     RunDescription next = submission.run();
-    owned.add(RunPart.of(next));
     log.info("run {}: submitted by {}", next.id(), submission.owner());
-    node.results().addFiles(next.id(), submission.files());
+    node.results()
+        .add(
+            submission,
+            failure ->
+                self.tell(
+                    new RunTasks.Task(() ->
+                        written.accept(
+                            failure.map(reason ->
+                                NodeName.before(
+                                    node.name(),
+                                    "cannot store the run on its disk (%s): free some space there, or set the node's XDG_STATE_HOME to a directory that it can write"
+                                        .formatted(reason)))))));
     if (isWaiting) {
       String submitter = NodeAddress.text(submission.submitter().path().address());
-      prefetching
-          .run(() -> node.files().prefetch(next, submitter))
+      keepFiles(next.id(), () -> node.files().prefetch(next, submitter))
           .thenAccept(isComplete -> {
             if (isComplete) {
               self.tell(new RunTasks.Task(ready));
             }
           });
     }
+  }
+
+  /** Gets the files of a run that its submitter serves, and stores where they are. */
+  private CompletionStage<Boolean> keepFiles(String runId, BooleanSupplier download) {
+    return prefetching.run(() -> {
+      boolean isComplete = download.getAsBoolean();
+      node.results().addKept(runId, node.files().keptOf(runId));
+      return isComplete;
+    });
   }
 
   @Override

@@ -1,7 +1,9 @@
 package dev.starling.cluster.reporter;
 
 import akka.actor.typed.ActorRef;
+import dev.starling.cluster.NodeName;
 import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.FaultKind;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.NodePlan;
 import dev.starling.cluster.messages.NodeState;
@@ -13,8 +15,10 @@ import dev.starling.cluster.messages.RunOutcome;
 import dev.starling.cluster.messages.RunPart;
 import dev.starling.cluster.messages.StoredOutcome;
 import dev.starling.cluster.messages.Timers;
+import dev.starling.cluster.seal.RunSecret;
 import dev.starling.run.RunDescription;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +40,12 @@ public final class NodeProtocol {
   /** Leaves time for the shutdown within the 60 s that the supplied service files allow. */
   private static final Duration MAX_HAND_OVER = Duration.ofSeconds(40);
 
+  /** Leaves room for crashes that have nothing to do with the run. */
+  public static final int MAX_CRASHES = 5;
+
+  /** A run with checkpoints has made lasting progress on a node that has survived it so long. */
+  private static final Duration PROGRESS = Duration.ofMinutes(5);
+
   private final String name;
   private final ActorRef<ReporterMessage> self;
   private final RunHost host;
@@ -43,8 +53,12 @@ public final class NodeProtocol {
   private final Timers timers;
   private final NanoClock clock;
 
-  /** The submissions of the queued runs, for a successor. Syncs only name them. */
-  private final Map<RunPart, CoordinatorMessage.Submit> submissions = new LinkedHashMap<>();
+  private final NodeQueue queue;
+
+  /** The queued runs whose submissions have arrived, and those that the disk has answered for. */
+  private final Set<RunPart> arrived = new HashSet<>();
+
+  private final Map<RunPart, Optional<String>> written = new LinkedHashMap<>();
 
   /** The queued runs for which this node needs nothing more from their submitters. */
   private final Set<RunPart> ready = new HashSet<>();
@@ -76,6 +90,7 @@ public final class NodeProtocol {
     this.parts = parts;
     this.timers = timers;
     this.clock = clock;
+    queue = new NodeQueue(host.restoreQueue(), host::storeQueue);
   }
 
   /** Handles a message of the protocol, and ignores all others. */
@@ -87,16 +102,31 @@ public final class NodeProtocol {
     } else if (message instanceof ReporterMessage.Replicate replicate) {
       onSubmission(replicate.submission());
     } else if (message instanceof ReporterMessage.ListRuns asked) {
-      asked
-          .replyTo()
-          .tell(
-              new CoordinatorMessage.Replicated(
-                  self, List.copyOf(submissions.keySet()), List.copyOf(ready), host.results()));
+      queue.hear(asked.nodes(), asked.ended());
+      asked.replyTo().tell(listing(asked.ended()));
     } else if (run != null && message instanceof ReporterMessage.ReadState read) {
       run.learners().answer(read);
     } else if (run != null && message instanceof ReporterMessage.StatePart part) {
       run.learners().onPart(part);
     }
+  }
+
+  private CoordinatorMessage.Replicated listing(List<RunPart> ended) {
+    List<CoordinatorMessage.Unwritten> unwritten = new ArrayList<>();
+    written.forEach((part, failure) ->
+        failure.ifPresent(cause -> unwritten.add(new CoordinatorMessage.Unwritten(part, cause))));
+    return new CoordinatorMessage.Replicated(
+        self,
+        List.copyOf(written.keySet()),
+        List.copyOf(ready),
+        host.results(),
+        List.copyOf(unwritten),
+        ended);
+  }
+
+  /** Notes that the node has been asked to exit, which then does not count as a crash. */
+  public void expectExit() {
+    queue.close();
   }
 
   /** Leaves the cluster once other nodes have taken over the learners. Idempotent. */
@@ -148,39 +178,51 @@ public final class NodeProtocol {
             term,
             isAccepted,
             Stream.ofNullable(kept).toList(),
-            List.copyOf(submissions.values()),
+            queue.submissions(),
+            queue.offer(),
             state()));
   }
 
   private void onSubmission(CoordinatorMessage.Submit submission) {
     RunPart part = RunPart.of(submission.run());
-    int place = queue().indexOf(part);
-    if (place >= 0
-        && submissions.putIfAbsent(part, submission) == null
-        && !submission.owner().isEmpty()) {
-      host.accept(submission, place > 0, () -> ready.add(part));
+    int place = queue.parts().indexOf(part);
+    if (place < 0 || !arrived.add(part)) {
+      return;
+    }
+    queue.add(submission);
+    if (submission.owner().isEmpty()) {
+      written.put(part, Optional.empty());
+    } else {
+      host.accept(
+          submission,
+          place > 0,
+          failure -> {
+            written.put(part, failure);
+            coordinator.tell(listing(List.of()));
+          },
+          () -> ready.add(part));
     }
   }
 
-  private List<RunPart> queue() {
-    return kept == null ? List.of() : kept.queue().stream().map(QueuedRun::part).toList();
-  }
-
-  /** Stores the outcome of a run that {@code before} has queued, and so only once. */
-  private void keepResults(RunOutcome outcome, List<QueuedRun> before) {
+  /**
+   * Returns what to store of the outcome of a run that {@code before} has queued, and so only once.
+   */
+  private Stream<StoredOutcome> resultsOf(RunOutcome outcome, List<QueuedRun> before) {
     Optional<RunDescription> description =
         Stream.concat(
                 Stream.ofNullable(run).map(NodeRun::description),
-                submissions.values().stream().map(CoordinatorMessage.Submit::run))
+                queue.submissions().stream().map(CoordinatorMessage.Submit::run))
             .filter(each -> RunPart.of(each).equals(outcome.part()))
             .findFirst();
     RunEvent end = outcome.finalEvent();
     int index = end instanceof RunEvent.Finished done ? done.result().nodes().indexOf(self) : -1;
-    before.stream()
+    return before.stream()
+        .filter(_ -> !(end instanceof RunEvent.Unknown))
         .filter(queued -> queued.part().equals(outcome.part()) && !queued.owner().isEmpty())
         .flatMap(queued ->
-            description.map(known -> new StoredOutcome(known, queued.owner(), end, index)).stream())
-        .forEach(host::keepResults);
+            description
+                .map(known -> new StoredOutcome(known, queued.owner(), end, index))
+                .stream());
   }
 
   private void onSync(ReporterMessage.Sync sync) {
@@ -193,11 +235,17 @@ public final class NodeProtocol {
     term = sync.term();
     coordinator = sync.coordinator();
     kept = sync.run().size() < sync.backup().size() ? sync.withRun(run.description()) : sync;
-    sync.outcome().forEach(outcome -> keepResults(outcome, before));
     if (!sync.queue().equals(before)) {
-      submissions.keySet().retainAll(queue());
-      ready.retainAll(queue());
-      host.retain(queue());
+      List<StoredOutcome> results =
+          sync.outcome().stream().flatMap(outcome -> resultsOf(outcome, before)).toList();
+      results.forEach(host::keepResults);
+      queue.follow(
+          sync.queue(),
+          results.stream()
+              .filter(StoredOutcome::isUsable)
+              .map(each -> RunPart.of(each.run()))
+              .toList());
+      List.of(arrived, written.keySet(), ready).forEach(runs -> runs.retainAll(queue.parts()));
     }
     if (sync.backup().isEmpty()) {
       onRunOver();
@@ -213,6 +261,7 @@ public final class NodeProtocol {
   private void onRunOver() {
     if (run != null) {
       run.stop();
+      queue.close();
     }
     if (isLeaving) {
       timers.after(FETCHING, this::leaveNow);
@@ -222,7 +271,7 @@ public final class NodeProtocol {
   private void follow(RunDescription description, NodePlan plan, RunBackup backup) {
     if (run == null || !run.description().equals(description)) {
       run = new NodeRun(description, this, host, clock);
-      host.open(description, backup.secret(), run);
+      open(run, backup.secret());
     }
     run.follow(plan, backup);
     if (plan.leaves() && !hasLeft) {
@@ -230,6 +279,28 @@ public final class NodeProtocol {
         host.warn("told to leave the cluster");
       }
       leaveNow();
+    }
+  }
+
+  private void open(NodeRun next, RunSecret secret) {
+    RunDescription description = next.description();
+    int crashes = queue.open(RunPart.of(description));
+    if (crashes >= MAX_CRASHES) {
+      String cause =
+          "it has died %d times in a row during this run, which may be the cause, and does not start the run again: see its log, and the kernel's for a lack of memory"
+              .formatted(crashes);
+      next.onFailed(new NodeState.Failure(NodeName.before(name, cause), FaultKind.OTHER));
+      return;
+    }
+    host.open(description, secret, next);
+    if (crashes > 0 && (description.checkpoints().isOn() || description.isSavedOnNodes())) {
+      timers.after(
+          PROGRESS,
+          () -> {
+            if (next.equals(run)) {
+              queue.forgive();
+            }
+          });
     }
   }
 

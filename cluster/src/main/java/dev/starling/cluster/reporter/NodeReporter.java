@@ -79,6 +79,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   }
 
   private void onLeave(ReporterMessage.Leave leave) {
+    protocol.expectExit();
     if (leave.withAll()) {
       getContext().getLog().info("told to end with the cluster");
       node.end().run();

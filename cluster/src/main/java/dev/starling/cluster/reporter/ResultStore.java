@@ -4,16 +4,23 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.files.FileMessage.FileChunk;
+import dev.starling.cluster.files.FileMessage.KeptFiles;
+import dev.starling.cluster.files.NodeCheckpoints;
 import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.messages.ClusterStatus.WaitingRun;
 import dev.starling.cluster.messages.CoordinatorMessage.RunFile;
+import dev.starling.cluster.messages.CoordinatorMessage.Submit;
 import dev.starling.cluster.messages.LinksRead;
 import dev.starling.cluster.messages.ModelPart;
+import dev.starling.cluster.messages.QueuedRun;
 import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.RestoredQueue;
 import dev.starling.cluster.messages.ResultFormat;
+import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunPart;
 import dev.starling.cluster.messages.StoredOutcome;
+import dev.starling.cluster.messages.StoredQueue;
 import dev.starling.data.ShareableText;
 import dev.starling.data.text.SpillDirectory;
 import dev.starling.learning.Learner;
@@ -23,8 +30,12 @@ import dev.starling.metrics.MetricsCsv;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.platform.Daemons;
 import dev.starling.platform.Platform;
+import dev.starling.run.Checkpoints;
+import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
+import dev.starling.saved.IoErrors;
 import dev.starling.saved.NpyFile;
+import dev.starling.summary.RunEnd;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -34,6 +45,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +56,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -52,19 +65,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's results of the runs that nobody has fetched, in a directory that only its user can read.
+ * A node's queue, and its results of the runs that nobody has fetched, in a directory that only its
+ * user can read.
  *
- * <p>Each run has a folder with the submitter's files, the learning curve, and after its end the
- * node's models, its link counters and the {@link StoredOutcome}. The last two have the {@link
- * ResultFormat}, and all others the formats of a run directory. {@value #BUILD} names the build
- * that wrote them, and is written last. If a write fails, the models stay on the lanes, and no run
- * may replace them.
+ * <p>Each run has a folder with its submission, the submitter's files, the learning curve, and
+ * after its end the node's models, its link counters and the {@link StoredOutcome}. Messages have
+ * the {@link ResultFormat}, and all others the formats of a run directory. {@value #BUILD} names
+ * the build that wrote them, and is written last. If a write fails, the models stay on the lanes,
+ * and no run may replace them.
  *
  * <p>Operations take effect in the order of the calls, on the store's own thread. Thread-safe.
  */
 public final class ResultStore {
   private static final Logger LOG = LoggerFactory.getLogger(ResultStore.class);
   private static final String BUILD = "build.txt";
+  private static final String QUEUE = "queue.bin";
+  private static final String SUBMISSION = "submission.bin";
+  private static final String KEPT = "files.bin";
 
   /** Shorter than the time that a node has to shut down. */
   private static final long CLOSE_SECONDS = 20;
@@ -75,9 +92,13 @@ public final class ResultStore {
   private final Path root;
   private final boolean isTemporary;
   private final ResultFormat format;
+  private final NodeCheckpoints checkpoints;
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(task -> Daemons.create("starling-results", task));
   private final Map<RunPart, WaitingRun> finished = new ConcurrentHashMap<>();
+
+  /** The runs whose results suffice for a fetch, among those found at the start. */
+  private final List<RunPart> endedBefore = new ArrayList<>();
 
   /** The run whose results could not be written; null without one. */
   private volatile Unwritten unwritten;
@@ -98,13 +119,18 @@ public final class ResultStore {
             () -> SpillDirectory.get().resolve("starling-results-" + UUID.randomUUID()));
     isTemporary = directory.isEmpty();
     format = new ResultFormat(system);
+    checkpoints = new NodeCheckpoints(root.resolve("checkpoints"));
     folders().stream().filter(ResultStore::isFinished).forEach(each -> submit(() -> load(each)));
     Adapter.toClassic(system).registerOnTermination((Runnable) this::close);
   }
 
   private void load(Path folder) throws IOException {
     try {
-      list(read(folder.resolve(StoredOutcome.FILE), StoredOutcome.class));
+      StoredOutcome outcome = read(folder.resolve(StoredOutcome.FILE), StoredOutcome.class);
+      list(outcome);
+      if (outcome.isUsable()) {
+        endedBefore.add(RunPart.of(outcome.run()));
+      }
     } catch (IllegalArgumentException unreadable) {
       LOG.warn(
           "cannot read the unfetched results in {}, of the build '{}': {}",
@@ -122,8 +148,50 @@ public final class ResultStore {
     return List.copyOf(finished.values());
   }
 
-  /** Deletes the folders of the runs that have left the queue without an outcome. */
-  void retain(List<RunPart> queue) {
+  public NodeCheckpoints checkpoints() {
+    return checkpoints;
+  }
+
+  /**
+   * Reads the queue; blocks. Skips what is damaged, of which other nodes may have a copy.
+   *
+   * @param files receives the files that the node has downloaded for each run
+   */
+  RestoredQueue restore(Consumer<KeptFiles> files) {
+    CompletableFuture.runAsync(() -> {}, thread).join();
+    StoredQueue queue =
+        readIfIntact(root.resolve(QUEUE), StoredQueue.class).orElse(StoredQueue.EMPTY);
+    List<Submit> submissions = new ArrayList<>();
+    List<RestoredQueue.Saved> saved = new ArrayList<>();
+    for (QueuedRun run : queue.runs()) {
+      Path folder = folder(run.part().runId()).root();
+      readIfIntact(folder.resolve(KEPT), KeptFiles.class).ifPresent(files);
+      readIfIntact(folder.resolve(SUBMISSION), Submit.class)
+          .ifPresent(submit -> {
+            submissions.add(submit);
+            if (run.starts() > 0) {
+              saved.add(new RestoredQueue.Saved(run.part(), checkpoints.survey(submit.run())));
+            }
+          });
+    }
+    // The node may have died between the results and the queue.
+    List<RunPart> ended = Stream.concat(queue.ended().stream(), endedBefore.stream()).toList();
+    return new RestoredQueue(
+        new StoredQueue(queue.runs(), ended, queue.nodes(), queue.hosted()), submissions, saved);
+  }
+
+  private <M> Optional<M> readIfIntact(Path file, Class<M> type) {
+    try {
+      return Files.exists(file) ? Optional.of(read(file, type)) : Optional.empty();
+    } catch (IOException | IllegalArgumentException unreadable) {
+      LOG.warn("cannot read {} of the stored queue: {}", file, unreadable.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /** Writes the queue, and deletes the folders of the runs that have left it without an outcome. */
+  void storeQueue(StoredQueue stored) {
+    List<RunPart> queue = stored.runs().stream().map(QueuedRun::part).toList();
     List<Path> queued = queue.stream().map(part -> folder(part.runId()).root()).toList();
     submit(() -> {
       folders().stream()
@@ -135,14 +203,75 @@ public final class ResultStore {
             .filter(old -> old.runId().equals(part.runId()) && old.number() < part.number())
             .forEach(this::delete);
       }
+      checkpoints.evictBeside(queue.stream().map(RunPart::runId).toList());
+      if (!isTemporary) {
+        Platform.current().createPrivateDirectory(root);
+        RunDirectory.at(root).write(root.resolve(QUEUE), format.write(stored));
+        Platform.current().force(root);
+      }
     });
   }
 
-  void addFiles(String runId, List<RunFile> files) {
+  /**
+   * Writes a submission durably.
+   *
+   * @param done receives the reason of a failure, on the store's thread
+   */
+  void add(Submit submission, Consumer<Optional<String>> done) {
     submit(() -> {
-      RunDirectory folder = create(runId);
-      files.forEach(file -> folder.write(folder.root().resolve(file.name()), file.bytes()));
+      try {
+        RunDirectory folder = create(submission.run().id());
+        submission
+            .files()
+            .forEach(file -> folder.write(folder.root().resolve(file.name()), file.bytes()));
+        folder.write(folder.root().resolve(SUBMISSION), format.write(submission));
+        Platform.current().force(folder.root());
+        Platform.current().force(root);
+        done.accept(Optional.empty());
+      } catch (IOException | RuntimeException error) {
+        Throwable cause = error instanceof UncheckedIOException ? error.getCause() : error;
+        done.accept(
+            Optional.of(cause instanceof IOException io ? IoErrors.reason(io) : "see its log"));
+        throw error;
+      }
     });
+  }
+
+  /** Writes where the node has a run's downloaded files; blocks. */
+  void addKept(String runId, KeptFiles files) {
+    RunDirectory folder = folder(runId);
+    if (!files.sets().isEmpty()) {
+      submit(() -> {
+        create(runId).write(folder.root().resolve(KEPT), format.write(files));
+        Platform.current().force(folder.root());
+      });
+      CompletableFuture.runAsync(() -> {}, thread).join();
+    }
+  }
+
+  /**
+   * Discards what a restart of the run has undone, once per restart.
+   *
+   * @return the run with this node's directory for automatic checkpoints
+   */
+  RunDescription begin(RunDescription run) {
+    Checkpoints from = run.checkpoints();
+    submit(() -> {
+      Path folder = create(run.id()).root();
+      Path mark = folder.resolve("restart-" + from.restarts());
+      if (from.restarts() > 0 && !Files.exists(mark) && !isFinished(folder)) {
+        closeCurve();
+        Path rows = folder.resolve(StoredOutcome.curveFile(from.part()));
+        if (Files.exists(rows)) {
+          MetricsCsv.resume(rows, from.fromSeconds()).close();
+        }
+        if (!from.isResumed()) {
+          checkpoints.delete(run.id());
+        }
+        Files.createFile(mark);
+      }
+    });
+    return checkpoints.locate(run);
   }
 
   /** Appends to the learning curve, also to one that the node began before a restart. */
@@ -181,6 +310,11 @@ public final class ResultStore {
         trained.ifPresent(run -> addLinks(folder, run));
         folder.write(folder.root().resolve(StoredOutcome.FILE), format.write(outcome));
         folder.write(folder.root().resolve(BUILD), Build.current().text());
+        Files.deleteIfExists(folder.root().resolve(SUBMISSION));
+        if (outcome.finalEvent() instanceof RunEvent.Finished end
+            && end.result().end() != RunEnd.STOPPED) {
+          checkpoints.delete(runId);
+        }
         if (!isTemporary) {
           Daemons.create("starling-fsync", () -> force(folder.root())).start();
         }

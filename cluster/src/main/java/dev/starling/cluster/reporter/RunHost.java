@@ -7,8 +7,9 @@ import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodeState;
-import dev.starling.cluster.messages.RunPart;
+import dev.starling.cluster.messages.RestoredQueue;
 import dev.starling.cluster.messages.StoredOutcome;
+import dev.starling.cluster.messages.StoredQueue;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.run.AnnealVote;
@@ -75,16 +76,27 @@ public interface RunHost {
   void stop(
       boolean isUnfinished, boolean hasMetTarget, Consumer<CoordinatorMessage.NodeEnded> done);
 
-  /** Discards what it has of the runs that have left the queue without an outcome. */
-  void retain(List<RunPart> queue);
+  /** Reads the queue that the node had before its restart. Called once, and blocks. */
+  RestoredQueue restoreQueue();
 
   /**
-   * Stores the files of a submission.
+   * Stores the queue, after the outcomes and before a run that is opened later loads. Discards what
+   * the node has of the runs that have left the queue without an outcome.
+   */
+  void storeQueue(StoredQueue queue);
+
+  /**
+   * Stores a submission.
    *
    * @param isWaiting whether also to download what the run will need from its submitter
+   * @param written receives the reason if the disk has refused the submission
    * @param ready runs after that download, also if another run has been opened meanwhile
    */
-  void accept(CoordinatorMessage.Submit submission, boolean isWaiting, Runnable ready);
+  void accept(
+      CoordinatorMessage.Submit submission,
+      boolean isWaiting,
+      Consumer<Optional<String>> written,
+      Runnable ready);
 
   /** Stores the end of a run, with the models and links if the lanes have them. */
   void keepResults(StoredOutcome outcome);

@@ -14,9 +14,12 @@ import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.FaultKind;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.NodeState;
+import dev.starling.cluster.messages.QueuedRun;
 import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.RestoredQueue;
 import dev.starling.cluster.messages.RunPart;
 import dev.starling.cluster.messages.StoredOutcome;
+import dev.starling.cluster.messages.StoredQueue;
 import dev.starling.cluster.reporter.NodeProtocol;
 import dev.starling.cluster.reporter.RunHost;
 import dev.starling.cluster.seal.RunSecret;
@@ -72,6 +75,10 @@ final class VirtualNode implements RunHost {
   final Map<RunPart, StoredOutcome> stored = new LinkedHashMap<>();
   final List<String> opened = new ArrayList<>();
   final List<String> warnings = new ArrayList<>();
+  final Map<RunPart, CoordinatorMessage.Submit> submissions = new HashMap<>();
+  StoredQueue queue = StoredQueue.EMPTY;
+  List<RestoredQueue.Saved> checkpoints = List.of();
+  boolean isDiskFull;
   NodeStrength strength = NodeStrength.UNKNOWN;
   int maxLearners = Integer.MAX_VALUE;
   int rowRequests;
@@ -90,7 +97,7 @@ final class VirtualNode implements RunHost {
   private final VirtualNodes cluster;
   private final VirtualNetwork network;
   private final Set<Integer> rows = new HashSet<>();
-  private RunDescription run;
+  RunDescription run;
   private Listener listener;
   private boolean isLoaded;
   private boolean hasStopped;
@@ -98,7 +105,19 @@ final class VirtualNode implements RunHost {
   private List<String> placement;
   private double startSeconds;
 
-  VirtualNode(String name, VirtualNodes cluster) {
+  /**
+   * Starts a node.
+   *
+   * @param before the dead node whose disk this one has; null for an empty disk
+   */
+  VirtualNode(String name, VirtualNodes cluster, VirtualNode before) {
+    if (before != null) {
+      queue = before.queue;
+      submissions.putAll(before.submissions);
+      stored.putAll(before.stored);
+      keptModels.putAll(before.keptModels);
+      checkpoints = before.checkpoints;
+    }
     this.name = name;
     this.cluster = cluster;
     network = cluster.network;
@@ -169,7 +188,8 @@ final class VirtualNode implements RunHost {
 
   @Override
   public void open(RunDescription description, RunSecret secret, Listener next) {
-    assertThat(cluster.secrets.computeIfAbsent(description.id(), id -> secret)).isEqualTo(secret);
+    assertThat(cluster.secrets.computeIfAbsent(startOf(description), id -> secret))
+        .isEqualTo(secret);
     run = description;
     opened.add(run.id());
     listener = next;
@@ -189,6 +209,10 @@ final class VirtualNode implements RunHost {
           listener.onPrepared(new NodeState.Prepared(route, strength, List.of()), clients);
         });
     later(1, this::tick);
+  }
+
+  private static String startOf(RunDescription run) {
+    return run.id() + "'".repeat(run.checkpoints().restarts());
   }
 
   private void tick() {
@@ -292,10 +316,10 @@ final class VirtualNode implements RunHost {
       assertThat(
               hasState
                   ? Arrays.equals(earlier.get().bytes(), STATE)
-                  : cluster.lostWithNode.contains(learner))
+                  : run.checkpoints().isResumed() || cluster.lostWithNode.contains(learner))
           .as("learner %d keeps its model on %s at %s s", learner, name, network.seconds())
           .isTrue();
-      assertThat(cluster.incarnations.add(run.id() + "/" + learner + "/" + incarnation))
+      assertThat(cluster.incarnations.add(startOf(run) + "/" + learner + "/" + incarnation))
           .as("a new incarnation")
           .isTrue();
       slot.updates = earlier.get().updates();
@@ -361,17 +385,35 @@ final class VirtualNode implements RunHost {
   }
 
   @Override
-  public void retain(List<RunPart> queue) {}
+  public RestoredQueue restoreQueue() {
+    return new RestoredQueue(queue, List.copyOf(submissions.values()), checkpoints);
+  }
 
   @Override
-  public void accept(CoordinatorMessage.Submit submission, boolean isWaiting, Runnable ready) {
+  public void storeQueue(StoredQueue now) {
+    queue = now;
+    submissions.keySet().retainAll(now.runs().stream().map(QueuedRun::part).toList());
+  }
+
+  @Override
+  public void accept(
+      CoordinatorMessage.Submit submission,
+      boolean isWaiting,
+      Consumer<Optional<String>> written,
+      Runnable ready) {
+    if (!isDiskFull) {
+      submissions.put(RunPart.of(submission.run()), submission);
+    }
+    whileAlive(0.01, () -> written.accept(Optional.of(name + " is full").filter(_ -> isDiskFull)));
     whileAlive(0.1, ready);
   }
 
   @Override
   public void keepResults(StoredOutcome outcome) {
     RunPart part = RunPart.of(outcome.run());
-    assertThat(stored.put(part, outcome)).as("an earlier outcome").isNull();
+    assertThat(Optional.ofNullable(stored.put(part, outcome)).filter(StoredOutcome::isUsable))
+        .as("an earlier outcome")
+        .isEmpty();
     if (outcome.node() >= 0) {
       assertThat(RunPart.of(run)).as("the run on the lanes").isEqualTo(part);
       keptModels.put(part, Set.copyOf(slots.keySet()));

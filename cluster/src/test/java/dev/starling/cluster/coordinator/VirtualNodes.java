@@ -77,7 +77,12 @@ final class VirtualNodes {
   }
 
   VirtualNode join() {
-    VirtualNode node = new VirtualNode("n" + ++joined, this);
+    return restart(null);
+  }
+
+  /** Starts a node under a new address, with the disk of a dead one. */
+  VirtualNode restart(VirtualNode dead) {
+    VirtualNode node = new VirtualNode("n" + ++joined, this, dead);
     members.add(node);
     memberships.put(node, new Membership(network::nowNs));
     publish();
@@ -98,6 +103,15 @@ final class VirtualNodes {
           publish();
         });
     removeAfter(1 + network.random.nextDouble(8), node, false);
+  }
+
+  /** Kills all nodes at once, and returns them. */
+  List<VirtualNode> killAll() {
+    List<VirtualNode> dead = staying();
+    members.forEach(node -> node.isAlive = false);
+    dead.forEach(this::loseModelsOf);
+    members.clear();
+    return dead;
   }
 
   /** Cuts a node off for less than the time after which it would be removed. */
@@ -172,6 +186,9 @@ final class VirtualNodes {
   }
 
   private void publish() {
+    if (members.isEmpty()) {
+      return;
+    }
     if (!members.get(0).equals(coordinatorNode)) {
       coordinatorNode = members.get(0);
       int own = ++generation;

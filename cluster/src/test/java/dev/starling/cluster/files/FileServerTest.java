@@ -171,8 +171,8 @@ class FileServerTest {
     List<RemoteFiles> peers =
         List.of(silent.unlessIn(new HashSet<>()), RemoteFiles.unreachable("node b"));
 
-    NodeFiles.fetchCheckpoint(peers, store(here), 0, notices::add);
-    NodeFiles.fetchCheckpoint(peers, store(here), 1, notices::add);
+    NodeFiles.fetchCheckpoint(peers, store(here), store(here), 0, notices::add);
+    NodeFiles.fetchCheckpoint(peers, store(here), store(here), 1, notices::add);
 
     assertThat(requests).hasSize(1);
     assertThat(notices).hasSize(4);
@@ -293,7 +293,7 @@ class FileServerTest {
                         ? new FileMessage.ReadFile(onDisk(read.set()), read.name(), read.offset())
                         : new FileMessage.ListFiles(
                             onDisk(((FileMessage.ListFiles) request).set()))));
-    NodeFiles.fetchCheckpoint(List.of(peer), store(here), 0, notices::add);
+    NodeFiles.fetchCheckpoint(List.of(peer), store(here), store(here), 0, notices::add);
     return store(here).open().newest(0).checkpoint().orElseThrow().sequence();
   }
 

@@ -72,6 +72,9 @@ record ClusterFetch(
       throw new RunFailedException("no node with a model of run " + runId + " is reachable", null);
     }
     RunDescription run = outcome.run();
+    if (run.checkpoints().restarts() > 0) {
+      console.note("run " + runId + " has ended in its " + run.checkpoints().restartText());
+    }
     if (!run.pythonCode().isEmpty()) {
       StoredCode.requireTrust(Path.of(runId), "a model, an algorithm or a data set", "");
     }

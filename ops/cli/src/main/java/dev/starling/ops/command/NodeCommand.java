@@ -17,6 +17,7 @@ import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.node.NodeSettings;
+import dev.starling.cluster.reporter.StoreDirectory;
 import dev.starling.cluster.site.Credentials;
 import dev.starling.cluster.site.SiteNode;
 import dev.starling.cluster.tls.TlsCredential;
@@ -493,10 +494,11 @@ public final class NodeCommand extends BaseCommand implements Callable<Integer> 
         .codeChoice(Optional.ofNullable(submittedCode).map(SubmittedCode.ACCEPT::equals))
         .dataCache(dataCache == null ? DataCache.defaultRoot() : dataCache)
         .dataCacheBytes(dataCacheBytes())
-        // Only a node that comes back under the same name could find its results again.
+        // A node with a random port and no name is not meant to come back.
         .results(
             Optional.of(resultsOf(clusterName, nodeName))
-                .filter(any -> !endsWithInput && (name != null || port != 0)))
+                .filter(any -> !endsWithInput && (name != null || port != 0))
+                .map(name == null ? StoreDirectory::claim : StoreDirectory::claimNamed))
         .awaitsSeeds(!endsWithInput)
         .aeronDirectory(driverParent())
         .mtu(transport.mtuBytes().orElseGet(() -> UdpMtu.ofInterface(host)))

@@ -315,14 +315,14 @@ public final class TrainCommand extends TrainingCommand {
             run + " has ended, no node with its models is reachable, and ",
             FaultKind.OTHER);
       }
-      if (answer instanceof RunEvent.Failed broken && request.run().checkpoints().isOn()) {
+      if (answer instanceof RunEvent.Failed broken && mayHaveCheckpoints(request, cluster)) {
         return goOn(
             request,
             cluster,
             run + " failed on the cluster (" + broken.cause() + "), and ",
             broken.kind());
       }
-      if (answer instanceof RunEvent.Refused refused && request.run().checkpoints().isOn()) {
+      if (answer instanceof RunEvent.Refused refused && mayHaveCheckpoints(request, cluster)) {
         return goOn(
             request,
             cluster,
@@ -343,6 +343,13 @@ public final class TrainCommand extends TrainingCommand {
     }
   }
 
+  private static boolean mayHaveCheckpoints(TrainRequest request, ClusterClient cluster) {
+    return request.run().checkpoints().isOn()
+        || (request.run().isSavedOnNodes()
+            && cluster.files().surveyCheckpoints(request.run()).stream()
+                .anyMatch(survey -> !survey.newest().isEmpty()));
+  }
+
   /**
    * Resumes a run from its checkpoints.
    *
@@ -351,7 +358,7 @@ public final class TrainCommand extends TrainingCommand {
    */
   private int goOn(TrainRequest abandoned, ClusterClient cluster, String otherwise, FaultKind kind)
       throws InterruptedException {
-    if (!abandoned.run().checkpoints().isOn()) {
+    if (!mayHaveCheckpoints(abandoned, cluster)) {
       throw new IllegalArgumentException(otherwise + "it saved no checkpoints (checkpoint.dir)");
     }
     TrainRequest request;

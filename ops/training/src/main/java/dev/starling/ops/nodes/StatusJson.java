@@ -41,8 +41,8 @@ public final class StatusJson {
                   .put("seconds", run.seconds())
                   .put("exit", run.exit()));
     }
-    status.queue().stream()
-        .skip(1)
+    status
+        .behind()
         .forEach(run ->
             root.withArray("queue")
                 .addObject()

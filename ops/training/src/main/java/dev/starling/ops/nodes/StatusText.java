@@ -63,8 +63,8 @@ public final class StatusText {
     TransportText.add(status.transport(), facts);
     status.departures().forEach(gone -> facts.put("departed", gone.text()));
     status.outages().forEach(outages -> facts.put("outages", outages.text()));
-    for (int place = 1; place < status.queue().size(); place++) {
-      QueuedRun run = status.queue().get(place);
+    for (int place = 1; place <= status.behind().size(); place++) {
+      QueuedRun run = status.behind().get(place - 1);
       facts.put("queued", place + ": run " + run.part().runId() + " of " + run.owner());
     }
     return nodes + facts.text();

@@ -46,7 +46,9 @@ public final class StoppedRun {
         storage.equals(RunStorage.LOCAL)
             && Files.isDirectory(Path.of(local.directory(), first.id()));
     Checkpoints checkpoints = wasSavedHere ? local : inside(directory, first.checkpoints());
-    requireCheckpoints(directory, checkpoints);
+    if (storage.equals(RunStorage.LOCAL) || !first.isSavedOnNodes()) {
+      requireCheckpoints(directory, checkpoints);
+    }
     if (!first.churn().events().isEmpty()) {
       throw new IllegalArgumentException(
           folder + " cannot be resumed: it uses churn.events or churn.trace");
@@ -66,7 +68,7 @@ public final class StoppedRun {
       throw new IllegalArgumentException(
           folder
               + " cannot be resumed: "
-              + Path.of(checkpoints.directory(), first.id())
+              + (checkpoints.isOn() ? Path.of(checkpoints.directory(), first.id()) : "the store")
               + storage.where()
               + (damaged.isEmpty()
                   ? " holds no checkpoint of run " + first.id()
@@ -170,7 +172,7 @@ public final class StoppedRun {
               + " cannot be resumed: its run saved no checkpoints (checkpoint.dir)"
               + (directory.hasSummary()
                   ? ""
-                  : "; on one machine they begin after a minute. If it was submitted to a cluster: reattach with --cluster HOST"));
+                  : "; they begin after a minute. If it was submitted to a cluster: reattach with --cluster HOST"));
     }
   }
 }

@@ -351,12 +351,19 @@ public final class TrainingRun {
         && StoppedRun.isResumable(run)) {
       text.println(
           "continue    "
-              + (run.checkpoints().isOn() && Files.exists(directory.resume())
+              + (hasCheckpoints() && Files.exists(directory.resume())
                   ? resumeCommand()
                   : "in a new run with --from "
                       + ShellWord.of(directory.root().toString())
-                      + "; --resume needs a run with --set checkpoint.dir=DIR, or one that has lasted a minute on one machine"));
+                      + "; --resume needs a run with --set checkpoint.dir=DIR, or one that has lasted a minute"));
     }
+  }
+
+  private boolean hasCheckpoints() {
+    return run.checkpoints().isOn()
+        || (trainer.outlivesClient()
+            && run.isSavedOnNodes()
+            && outcome.measured().seconds() >= run.checkpoints().quietSeconds());
   }
 
   private ExitCode exitCode(boolean isInterrupted) {
@@ -479,7 +486,9 @@ public final class TrainingRun {
           assembly,
           directory,
           page.showing(row ->
-              (begun == null ? Optional.of(row) : begun.following(row).filter(this::isNew))
+              (begun == null
+                      ? Optional.of(row).filter(any -> isNew(row) || !trainer.outlivesClient())
+                      : begun.following(row).filter(this::isNew))
                   .ifPresent(whole -> {
                     metrics.append(whole);
                     rows.add(whole);
@@ -497,7 +506,10 @@ public final class TrainingRun {
     }
   }
 
-  /** The curve from the nodes overlaps with the first events of a run in progress. */
+  /**
+   * The curve from the nodes overlaps with the first events of a run in progress, and a restart
+   * repeats some time.
+   */
   private boolean isNew(MetricsRow row) {
     return rows.isEmpty() || row.seconds() > rows.getLast().seconds();
   }

@@ -146,7 +146,7 @@ class StatusTextTest {
   }
 
   private static QueuedRun queued(String id, String owner) {
-    return new QueuedRun(new RunPart(id, 0), owner, null, false, "");
+    return new QueuedRun(new RunPart(id, 0), owner, null, false, "", 0);
   }
 
   private static NodeStatus node(String name, boolean isReachable, double silentSeconds) {

@@ -1,0 +1,93 @@
+package dev.starling.cluster.reporter;
+
+import dev.starling.platform.Platform;
+import java.io.File;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the store of a node that is named by its address, which may have changed. Several nodes can
+ * share a home directory, so each locks its store until its process ends. Thread-safe.
+ */
+public final class StoreDirectory {
+  /** A host and a port, and the suffixes of {@link #claim}. */
+  private static final String ADDRESS = ".+_\\d{4,5}\\+*";
+
+  /** Closing any channel of a lock file would release the lock, so none is opened twice. */
+  private static final Map<Path, FileChannel> HELD = new HashMap<>();
+
+  private StoreDirectory() {}
+
+  /**
+   * Returns {@code own} if it exists and is free. Otherwise prefers a free store of another address
+   * that holds runs.
+   */
+  public static synchronized Path claim(Path own) {
+    try {
+      Platform.current().createPrivateDirectory(own.getParent());
+      if (Files.isDirectory(own) && tryLock(own)) {
+        return own;
+      }
+      for (Path other : children(own.getParent(), ADDRESS).sorted().toList()) {
+        if (children(other, "run-.*").findAny().isPresent() && tryLock(other)) {
+          return other;
+        }
+      }
+      Path free = own;
+      while (!tryLock(free)) {
+        free = free.resolveSibling(free.getFileName() + "+");
+      }
+      return free;
+    } catch (IOException noLocks) {
+      // Another node's store may then be in use.
+      return own;
+    }
+  }
+
+  /**
+   * Keeps other nodes from taking the store of a node with a name, which may look like an address.
+   */
+  public static synchronized Path claimNamed(Path own) {
+    try {
+      if (own.getFileName().toString().matches(ADDRESS)) {
+        Platform.current().createPrivateDirectory(own.getParent());
+        tryLock(own);
+      }
+    } catch (IOException noLocks) {
+      // No node takes another's store without locks.
+      return own;
+    }
+    return own;
+  }
+
+  private static boolean tryLock(Path store) throws IOException {
+    if (HELD.containsKey(store)) {
+      return false;
+    }
+    FileChannel channel =
+        FileChannel.open(
+            store.resolveSibling(store.getFileName() + ".lock"),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE);
+    if (channel.tryLock() == null) {
+      channel.close();
+      return false;
+    }
+    HELD.put(store, channel);
+    return true;
+  }
+
+  private static Stream<Path> children(Path folder, String pattern) {
+    return Optional.ofNullable(folder.toFile().listFiles((_, name) -> name.matches(pattern)))
+        .stream()
+        .flatMap(Stream::of)
+        .map(File::toPath);
+  }
+}
