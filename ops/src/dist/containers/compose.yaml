@@ -11,7 +11,7 @@ x-node: &node
   volumes:
     # The first node to start makes the token here. To see it: docker compose exec node1 starling token
     - "token:/var/lib/starling/.config/starling"
-    # Unfetched results, in a folder per --name.
+    # The queue, checkpoints and unfetched results, in a folder per --name.
     - "results:/var/lib/starling/.local/state/starling"
   environment:
     # Limits the Java heap; models need off-heap memory in addition.

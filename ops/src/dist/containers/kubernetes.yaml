@@ -109,7 +109,7 @@ spec:
         # For the log buffers of the transport. They count as memory of the pod.
         - name: shm
           emptyDir: {medium: Memory, sizeLimit: 1Gi}
-  # Unfetched results outlive their pod, in a volume of the default storage class.
+  # The queue, checkpoints and unfetched results outlive their pod, in a volume of the default storage class.
   volumeClaimTemplates:
     - metadata: {name: results}
       spec:

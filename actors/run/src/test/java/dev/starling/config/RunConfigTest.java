@@ -167,7 +167,8 @@ class RunConfigTest {
     assertThatThrownBy(() -> set("checkpoint.interval=1ms"))
         .hasMessageContaining("checkpoint.interval must lie in [0.1, 86400], was 0.001");
     assertThat(set("checkpoint.interval=2s").warnings(RunCommand.TRAIN)).isEmpty();
-    assertThat(set("checkpoint.interval=2s").warnings(RunCommand.CLUSTER))
+    assertThat(set("checkpoint.interval=2s").warnings(RunCommand.CLUSTER)).isEmpty();
+    assertThat(set("checkpoint.interval=2s", "checkpoint.dir=\"\"").warnings(RunCommand.CLUSTER))
         .singleElement()
         .asString()
         .endsWith("checkpoint.interval = 2s has no effect: checkpoint.dir names no directory");

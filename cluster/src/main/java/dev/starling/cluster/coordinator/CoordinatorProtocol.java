@@ -297,7 +297,7 @@ final class CoordinatorProtocol {
       lifecycle.publish();
     } else if (last != null) {
       last.storeAgain();
-      last.repeat(reachable);
+      last.sendSyncs(reachable);
     } else {
       sendQueue();
     }

@@ -81,12 +81,16 @@ final class RunConclusion {
 
   /** Sends whatever is unconfirmed. */
   void repeat(Set<ActorRef<ReporterMessage>> reachable) {
+    sendSyncs(reachable);
+    deliverIfStored(reachable);
+  }
+
+  void sendSyncs(Set<ActorRef<ReporterMessage>> reachable) {
     syncs.nextRound();
     reachable.stream()
         .filter(node -> !storing.contains(node))
         .filter(node -> !leaving.contains(node) || !awaitsStayingMember())
         .forEach(node -> syncs.send(node, outcome));
-    deliverIfStored(reachable);
   }
 
   void hear(NodeState state, Set<ActorRef<ReporterMessage>> reachable) {

@@ -17,8 +17,10 @@
  * protocol in virtual time, under random faults.
  *
  * <p>Runs wait in a {@code RunQueue}. Each sync lists it, and {@code QueueReplicas} copies each
- * submission to the nodes once, so a successor restores the queue. Unfetched results belong to the
- * nodes: the coordinator only asks what they store.
+ * submission to the nodes once, so a successor restores the queue. A run with an owner starts only
+ * once all reachable nodes have it on their disks, and {@code QueueRecovery} merges what restarted
+ * nodes find there. Unfetched results belong to the nodes: the coordinator only asks what they
+ * store.
  *
  * <p>A run passes through the phases of {@code RunPhase}. It fails if a phase times out, if no node
  * is left, or if a node or a learner reports an error.

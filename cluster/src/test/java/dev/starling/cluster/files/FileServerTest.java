@@ -309,6 +309,17 @@ class FileServerTest {
     store(directory).open().save(image.finish());
   }
 
+  @Test
+  void shouldServeItsOwnCheckpointsOnlyToTheNodesOfItsCluster() {
+    FileServer server = new FileServer(Optional.empty(), () -> 0);
+    FileMessage request =
+        new FileMessage.ListFiles(
+            new FileMessage.NewerCheckpoint(new FileMessage.Store("", "run", KEY), 0, -1));
+
+    assertThat(server.answer(request, false)).isInstanceOf(FileMessage.Declined.class);
+    assertThat(server.answer(request, true)).isInstanceOf(FileMessage.Listing.class);
+  }
+
   private static FileMessage.Store store(Path directory) {
     return new FileMessage.Store(directory.toString(), "run", KEY);
   }
