@@ -283,7 +283,7 @@ final class CoordinatorProtocol {
       }
       lifecycle.onNodes(reachable, all);
       publishQueue();
-    } else if (next.stoppedBy().isEmpty()) {
+    } else if (next.stoppedBy().isEmpty() && next.starts() == 0) {
       next.client().tell(refusalOf(next));
       queue.discard(next.part());
       publishQueue();
@@ -422,7 +422,9 @@ final class CoordinatorProtocol {
   }
 
   private static RunEvent refusalOf(QueuedRun stopped) {
-    return new RunEvent.Refused(RunLifecycle.stoppedEarly(stopped.stoppedBy()));
+    String cause = RunLifecycle.stoppedEarly(stopped.stoppedBy());
+    return new RunEvent.Refused(
+        stopped.starts() == 0 ? cause : cause + " again, after a loss of the nodes");
   }
 
   private void onRelease(CoordinatorMessage.Release release) {

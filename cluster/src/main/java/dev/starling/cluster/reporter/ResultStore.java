@@ -49,6 +49,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -82,6 +83,10 @@ public final class ResultStore {
   private static final String QUEUE = "queue.bin";
   private static final String SUBMISSION = "submission.bin";
   private static final String KEPT = "files.bin";
+
+  /** The ends after which a run needs no checkpoints. */
+  private static final Set<RunEnd> COMPLETE =
+      Set.of(RunEnd.UPDATES, RunEnd.SECONDS, RunEnd.ACCURACY, RunEnd.PATIENCE);
 
   /** Shorter than the time that a node has to shut down. */
   private static final long CLOSE_SECONDS = 20;
@@ -312,7 +317,7 @@ public final class ResultStore {
         folder.write(folder.root().resolve(BUILD), Build.current().text());
         Files.deleteIfExists(folder.root().resolve(SUBMISSION));
         if (outcome.finalEvent() instanceof RunEvent.Finished end
-            && end.result().end() != RunEnd.STOPPED) {
+            && COMPLETE.contains(end.result().end())) {
           checkpoints.delete(runId);
         }
         if (!isTemporary) {

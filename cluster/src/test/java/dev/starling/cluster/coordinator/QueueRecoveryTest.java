@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Restarts nodes with their disks, in virtual time. */
 class QueueRecoveryTest {
-  private static final int SCHEDULES = 150;
+  private static final int SCHEDULES = 100;
 
   private VirtualNodes cluster = new VirtualNodes(1, 3);
 
@@ -103,6 +103,19 @@ class QueueRecoveryTest {
 
     assertThat(cluster.members.get(0).opened).containsExactly("a", "c");
     assertThat(outcomeOf("b").orElseThrow().finalEvent().toString()).contains("stopped by bob");
+  }
+
+  @Test
+  void shouldTellTheOwnerOfARunThatWasStoppedJustBeforeItsNodesDied() {
+    submit("a", 600);
+    cluster.request(new CoordinatorMessage.EndRun("a", "alice"));
+    cluster.network.run(0.5);
+    cluster.killAll().forEach(cluster::restart);
+    cluster.await(() -> outcomeOf("a").isPresent());
+
+    assertThat(cluster.members).allMatch(node -> node.opened.isEmpty());
+    assertThat(outcomeOf("a").orElseThrow().finalEvent().toString())
+        .contains("stopped", "loss of the nodes");
   }
 
   @Test

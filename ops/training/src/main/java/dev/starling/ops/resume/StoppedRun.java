@@ -65,6 +65,9 @@ public final class StoppedRun {
     List<String> damaged = survey.damaged();
     List<CheckpointSurvey.Header> found = survey.newest();
     if (found.isEmpty()) {
+      if (damaged.isEmpty()) {
+        requireCheckpoints(directory, checkpoints);
+      }
       throw new IllegalArgumentException(
           folder
               + " cannot be resumed: "
