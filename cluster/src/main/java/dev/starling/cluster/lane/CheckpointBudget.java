@@ -8,6 +8,11 @@ final class CheckpointBudget {
   /** Leaves room below 2 % for a checkpoint that takes longer than the one before. */
   static final double SHARE = 0.015;
 
+  /**
+   * A younger run has the budget of this age, so that a short {@code checkpoint.interval} holds.
+   */
+  private static final long MIN_ELAPSED_NS = 50_000_000_000L;
+
   private long spentNs;
   private long lastCopyNs;
   private boolean owesWrite;
@@ -27,7 +32,7 @@ final class CheckpointBudget {
   boolean allowsAnother(long elapsedNs, long writeNs) {
     // The write of the last copy may not have ended, so it is charged as late as possible.
     long owedNs = owesWrite ? writeNs : 0;
-    if (spentNs + owedNs + lastCopyNs + writeNs > SHARE * elapsedNs) {
+    if (spentNs + owedNs + lastCopyNs + writeNs > SHARE * Math.max(elapsedNs, MIN_ELAPSED_NS)) {
       return false;
     }
     spentNs += owedNs;

@@ -46,6 +46,10 @@ final class NodeRun implements RunHost.Listener {
   private long startNs;
   private boolean hasStopped;
   private boolean hasMetTarget;
+
+  /** Whether the run has ended so that its automatic checkpoints are about to be deleted. */
+  private boolean isComplete;
+
   private CoordinatorMessage.NodeEnded end;
 
   NodeRun(RunDescription description, NodeProtocol protocol, RunHost host, NanoClock clock) {
@@ -78,6 +82,7 @@ final class NodeRun implements RunHost.Listener {
     }
     plan = next;
     hasMetTarget = backup.ending() && backup.end() == RunEnd.ACCURACY;
+    isComplete = backup.ending() && ResultStore.COMPLETE.contains(backup.end());
     if (backup.anneal().isPresent()) {
       host.anneal(backup.anneal());
     }
@@ -140,7 +145,9 @@ final class NodeRun implements RunHost.Listener {
       hasStopped = true;
       learners.cancelMoves();
       host.stop(
-          hasBegun && learners.hasUnfinished(BitSet.valueOf(plan.live())),
+          hasBegun
+              && !(isComplete && description.checkpoints().isAutomatic())
+              && learners.hasUnfinished(BitSet.valueOf(plan.live())),
           hasMetTarget,
           ended -> {
             end = ended;

@@ -85,7 +85,7 @@ public final class ResultStore {
   private static final String KEPT = "files.bin";
 
   /** The ends after which a run needs no checkpoints. */
-  private static final Set<RunEnd> COMPLETE =
+  static final Set<RunEnd> COMPLETE =
       Set.of(RunEnd.UPDATES, RunEnd.SECONDS, RunEnd.ACCURACY, RunEnd.PATIENCE);
 
   /** Shorter than the time that a node has to shut down. */
