@@ -1,4 +1,4 @@
-"""The Python side of Java's `PythonWorker`, which describes the protocol.
+"""The Python side of Java's `PythonProcess`, which describes the protocol.
 
 A role is a module of this package with a class `Session`, a subclass of `BaseSession`. Java calls its methods with one
 `bytes` argument, and gets their result: `bytes`, `str` or None.
@@ -44,6 +44,7 @@ class Channel:
     def _drop(self) -> None:
         for pipe in (self._requests, self._replies):
             os.dup2(self._nothing, pipe.fileno())
+        faulthandler.unregister(signal.SIGTERM)
         # A worker that is killed cannot end its children. The kernel does, when the thread that forked them ends.
         if threading.get_ident() == self._main_thread:
             ctypes.CDLL(None).prctl(1, signal.SIGKILL)  # PR_SET_PDEATHSIG
@@ -93,6 +94,11 @@ class BaseSession:
         self.shared.append(mmap.mmap(descriptor, 0))
         return f"/proc/{os.readlink('/proc/self')}/fd/{descriptor}"
 
+    def _map(self, path: bytes) -> None:
+        """Takes over the memory that `_share` has made in a process that has died."""
+        with open(path, "r+b", 0) as file:
+            self.shared.append(mmap.mmap(file.fileno(), 0))
+
 
 def texts(argument: bytes) -> list[str]:
     """Decodes the argument of Java's `call(method, texts...)`."""
@@ -125,6 +131,11 @@ def main() -> None:
     os.setpgid(0, 0)
     channel = Channel()
     faulthandler.enable()
+    # Java ends a call that does not return with this signal.
+    faulthandler.register(signal.SIGTERM, chain=True)
+    # Out of memory, Linux is to kill this process, which can be replaced, and not its node.
+    with contextlib.suppress(OSError), open("/proc/self/oom_score_adj", "w") as score:
+        score.write("1000")
     os.environ["STARLING_WORKER"] = "1"
     role, session = f"{__name__}.{sys.argv[2]}", None
     try:

@@ -2,36 +2,35 @@ package dev.starling.python;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.starling.platform.Daemons;
-import dev.starling.platform.Platform;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 
 /**
- * A session in a Python process: an instance of the class {@code Session} of a module of {@code
- * starling_worker}, its <i>role</i>. Used by one thread at a time, which may change.
+ * A session in a {@link PythonProcess}: an instance of the class {@code Session} of a module of
+ * {@code starling_worker}, its <i>role</i>. Used by one thread at a time, which may change.
  *
- * <p>A process has one session at a time, so sessions never share the GIL. Importing PyTorch takes
- * seconds, so a process outlasts its session by a minute, and serves the next one of its role. It
- * ends when its pipes close, and so with this JVM, however that ends.
- *
- * <p>A request is a method's name and an argument, and a reply is a flag for failure and a result.
- * All Python output goes to {@link System#err}.
+ * <p>A session survives the death of its process: {@link #retrying} starts another, which gets the
+ * same shared memory and repeats the {@link #setUp}. A {@link PythonWatch} sees the call in
+ * progress, and can end it.
  */
 public final class PythonWorker implements AutoCloseable {
   /** The environment variable that names the interpreter. */
@@ -40,32 +39,41 @@ public final class PythonWorker implements AutoCloseable {
   /** The system property that takes precedence over {@link #VARIABLE}. */
   public static final String PROPERTY = "starling.python";
 
-  private static final long IDLE_SECONDS = 60;
+  /** The deaths in a row after which a process is still replaced. */
+  private static final int MAX_DEATHS = 2;
 
-  /**
-   * Drops the working directory from the path: its files must not replace a library's modules. The
-   * jar comes first, because an installed package {@code starling} may be of another release.
-   */
-  private static final String MAIN =
-      "import sys; sys.path[:] = [sys.argv[1], *filter(None, sys.path)];"
-          + " import starling_worker; starling_worker.main()";
+  /** A replacement that works for so long ends the row, so a slow leak never fails a run. */
+  private static final long HEALTHY_NS = TimeUnit.MINUTES.toNanos(10);
 
-  /** Sessions that have not begun, the newest first. */
-  private static final Deque<PythonWorker> IDLE = new ConcurrentLinkedDeque<>();
+  private static final double NANOS = 1e9;
 
   private final String role;
-  private final Process process;
-  private final DataOutputStream requests;
-  private final DataInputStream replies;
-  private final List<ByteBuffer> shared = new ArrayList<>();
-  private boolean isOpen;
-  private boolean isClosed;
+  private final PythonWatch watch = PythonWatch.current();
+  private final List<AutoCloseable> shared = new ArrayList<>();
+  private final Map<Object, Runnable> setUp = new LinkedHashMap<>();
+  private final Map<String, Long> slowestNs = new HashMap<>();
 
-  private PythonWorker(String role, Process process) {
+  /** Null between two calls. Whoever clears it decides whether the call returns or is abandoned. */
+  private final AtomicReference<Pending> pending = new AtomicReference<>();
+
+  private PythonProcess process;
+  private State state = State.LIVE;
+  private int deaths;
+  private long replacedNs;
+
+  private enum State {
+    LIVE,
+    DEAD,
+    ABANDONED,
+    CLOSED
+  }
+
+  /** {@code slowestNs} is -1 for the first call of a method. */
+  private record Pending(String method, PythonProcess process, long startNs, long slowestNs) {}
+
+  private PythonWorker(String role) {
     this.role = role;
-    this.process = process;
-    requests = new DataOutputStream(process.getOutputStream());
-    replies = new DataInputStream(process.getInputStream());
+    process = PythonProcess.acquire(role);
   }
 
   /** Returns the command that starts Python. No run's configuration can change it. */
@@ -80,41 +88,9 @@ public final class PythonWorker implements AutoCloseable {
    * @throws PythonException if there is no such interpreter
    */
   public static PythonWorker acquire(String role) {
-    for (PythonWorker idle : List.copyOf(IDLE)) {
-      if (idle.role.equals(role) && IDLE.remove(idle) && idle.process.isAlive()) {
-        return idle;
-      }
-    }
-    return new PythonWorker(role, start(role));
-  }
-
-  private static Process start(String role) {
-    Platform.current().requireLinux("Python code");
-    try {
-      Path jar =
-          Path.of(PythonWorker.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      ProcessBuilder builder =
-          new ProcessBuilder(interpreter(), "-u", "-c", MAIN, jar + "/python", role);
-      // The order of a set of strings must not differ between runs.
-      builder.environment().putIfAbsent("PYTHONHASHSEED", "0");
-      Process process = builder.start();
-      Daemons.start("starling-python-output", () -> forwardOutput(process));
-      return process;
-    } catch (IOException | URISyntaxException failure) {
-      throw new PythonException(
-          "cannot start %s: set %s to the path of a Python interpreter"
-              .formatted(interpreter(), VARIABLE),
-          failure);
-    }
-  }
-
-  /** Unlike an inherited descriptor, this cannot make {@code print} fail once a terminal closes. */
-  private static void forwardOutput(Process process) {
-    try {
-      process.getErrorStream().transferTo(System.err);
-    } catch (IOException closed) {
-      // The process has ended, which its next call reports.
-    }
+    PythonWorker worker = new PythonWorker(role);
+    worker.watch.add(worker);
+    return worker;
   }
 
   /** Calls a method whose argument is these texts, separated by NUL, and whose result is a text. */
@@ -126,62 +102,119 @@ public final class PythonWorker implements AutoCloseable {
    * Calls a method of the session, and waits for its result.
    *
    * @throws PythonException if the method raises an exception, after which the session remains
-   *     usable, or if the process has ended
+   *     usable, or if the process has ended or the call is abandoned
    */
   public byte[] call(String method, byte[] argument) {
-    if (isClosed) {
+    if (state == State.CLOSED) {
       throw new IllegalStateException("the Python session is closed");
     }
+    process = process.orNewIfBroken();
+    Pending call = new Pending(method, process, watch.nowNs(), slowestNs.getOrDefault(method, -1L));
+    pending.set(call);
+    byte[] result;
     try {
-      if (!isOpen) {
-        open();
-      }
-      send(method, argument);
-      return receive();
+      // Not earlier: a watch that closes now must either see the call or refuse it.
+      watch.requireOpen();
+      result = process.call(method, argument);
     } catch (IOException broken) {
-      throw ended(broken);
+      end(call);
+      state = State.DEAD;
+      throw new PythonException(process.describeEnd(), broken);
+    } catch (PythonException raised) {
+      end(call);
+      throw raised;
     }
-  }
-
-  private void open() throws IOException {
-    send("_open", new byte[0]);
-    while (replies.readByte() != 0) {
-      // Skips what a wrapper script or sitecustomize has printed before the worker took the pipe.
-    }
-    receive();
-    isOpen = true;
-  }
-
-  private void send(String method, byte[] argument) throws IOException {
-    requests.writeShort(method.length());
-    requests.writeInt(argument.length);
-    requests.writeBytes(method);
-    requests.write(argument);
-    requests.flush();
-  }
-
-  private byte[] receive() throws IOException {
-    boolean hasFailed = replies.readBoolean();
-    byte[] result = new byte[replies.readInt()];
-    replies.readFully(result);
-    if (hasFailed) {
-      throw new PythonException(new String(result, UTF_8), null);
-    }
+    end(call);
+    slowestNs.merge(method, watch.nowNs() - call.startNs, Math::max);
     return result;
   }
 
-  private PythonException ended(IOException broken) {
-    // The pipes close a moment before the exit code is known.
-    process.onExit().completeOnTimeout(process, 2, TimeUnit.SECONDS).join();
-    int code = process.destroyForcibly().onExit().join().exitValue();
-    return new PythonException(
-        "the Python worker (%s, process %d) has ended with exit code %d%s"
-            .formatted(
-                interpreter(),
-                process.pid(),
-                code,
-                code == 137 ? ": it was killed, perhaps for lack of memory" : ""),
-        broken);
+  private void end(Pending call) {
+    if (pending.getAndSet(null) == null) {
+      state = State.ABANDONED;
+      throw new PythonException(viewOf(call).text() + ", so that process was ended", null);
+    }
+  }
+
+  /** Returns the call in progress. Any thread may call this. */
+  Optional<PythonCall> pendingCall() {
+    return Optional.ofNullable(pending.get()).map(this::viewOf);
+  }
+
+  private PythonCall viewOf(Pending call) {
+    return new PythonCall(
+        call.method,
+        call.process.pid(),
+        (watch.nowNs() - call.startNs) / NANOS,
+        call.slowestNs < 0 ? OptionalDouble.empty() : OptionalDouble.of(call.slowestNs / NANOS),
+        () -> {
+          if (pending.compareAndSet(call, null)) {
+            call.process.kill();
+          }
+        });
+  }
+
+  /** Calls a method now, and in every replacement of the process, which must reply the same. */
+  public String setUp(String method, String... texts) {
+    String first = call(method, texts);
+    setUp.put(
+        method,
+        () -> {
+          if (!call(method, texts).equals(first)) {
+            throw new PythonException("the Python code has changed during the run", null);
+          }
+        });
+    return first;
+  }
+
+  /** Runs {@code calls} now, and in every replacement of the process until {@link #forget}. */
+  public void setUpWith(Object key, Runnable calls) {
+    calls.run();
+    setUp.put(key, calls);
+  }
+
+  public void forget(Object key) {
+    setUp.remove(key);
+  }
+
+  /**
+   * Runs {@code calls}, and runs them again in a new process if this one dies. They must write all
+   * the shared memory that they depend on. An abandoned call is not repeated.
+   *
+   * @throws PythonException also if the process keeps dying
+   */
+  public <T> T retrying(Supplier<T> calls) {
+    while (true) {
+      if (state == State.DEAD || state == State.ABANDONED) {
+        replaceProcess();
+      }
+      try {
+        T result = calls.get();
+        if (deaths > 0 && watch.nowNs() - replacedNs > HEALTHY_NS) {
+          deaths = 0;
+        }
+        return result;
+      } catch (PythonException failure) {
+        if (state != State.DEAD) {
+          throw failure;
+        }
+        if (++deaths > MAX_DEATHS) {
+          throw new PythonException(
+              failure.getMessage() + "; %d workers in a row have ended".formatted(deaths), failure);
+        }
+        watch.tellReplaced(failure.getMessage() + "; a new worker takes over");
+      }
+    }
+  }
+
+  private void replaceProcess() {
+    watch.requireOpen();
+    process.end();
+    process = PythonProcess.acquire(role);
+    state = State.LIVE;
+    slowestNs.clear();
+    setUp.values().forEach(Runnable::run);
+    replacedNs = watch.nowNs();
   }
 
   /**
@@ -190,40 +223,48 @@ public final class PythonWorker implements AutoCloseable {
    */
   public ByteBuffer share(int bytes) {
     Path file = Path.of(call("_share", Integer.toString(bytes)));
-    try (FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+    try {
+      Object key = fileKeyOf(file);
+      // The channel stays open, so that another process can open the file through it.
+      FileChannel channel =
+          FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+      shared.add(channel);
       ByteBuffer memory = channel.map(FileChannel.MapMode.READ_WRITE, 0, bytes);
-      shared.add(memory);
+      shared.add(() -> BufferUtil.free(memory));
+      setUp.put(channel, () -> call("_map", ownDescriptorOf(key).toString()));
       return memory.order(ByteOrder.nativeOrder());
     } catch (IOException failure) {
       throw new PythonException("cannot share memory with Python: " + failure, failure);
     }
   }
 
-  /** Ends the session, and keeps the process for the next. Idempotent. */
-  @Override
-  public void close() {
-    if (isClosed) {
-      return;
+  private static Path ownDescriptorOf(Object key) {
+    try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd").toRealPath())) {
+      return descriptors.filter(each -> fileKeyOf(each).equals(key)).findFirst().orElseThrow();
+    } catch (IOException failure) {
+      throw new PythonException("cannot share memory with Python: " + failure, failure);
     }
-    isClosed = true;
-    shared.forEach(BufferUtil::free);
-    try {
-      if (isOpen) {
-        send("_close", new byte[0]);
-      }
-    } catch (IOException ended) {
-      return;
-    }
-    PythonWorker next = new PythonWorker(role, process);
-    IDLE.addFirst(next);
-    CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS, Runnable::run)
-        .execute(next::endIfIdle);
   }
 
-  private void endIfIdle() {
-    if (IDLE.remove(this)) {
-      CloseHelper.quietClose(requests); // Unlike a signal, this ends its children too.
+  private static Object fileKeyOf(Path descriptor) {
+    try {
+      return Files.readAttributes(descriptor, BasicFileAttributes.class).fileKey();
+    } catch (IOException closedMeanwhile) {
+      return descriptor;
     }
+  }
+
+  /** Ends the session, and keeps a healthy process for the next. Idempotent. */
+  @Override
+  public void close() {
+    if (state == State.LIVE && !watch.hasFailed()) {
+      process.release();
+    } else if (state != State.CLOSED) {
+      process.end();
+    }
+    state = State.CLOSED;
+    watch.remove(this);
+    CloseHelper.closeAll(shared);
+    shared.clear();
   }
 }

@@ -11,7 +11,6 @@ import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
-import dev.starling.python.PythonException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * One learner's instance of a Python class, of any kind. Only the methods that the class overrides
- * call Python. Used by the thread that has created it.
+ * call Python. Used by the thread that has created it. If the worker dies, a new instance takes
+ * over.
  *
  * <p>A request is the instance's key, the context's time, loss and message age, and the method's
  * numbers. Vectors are copied through the {@link PythonSession}. A reply either ends the call, with
@@ -57,8 +57,9 @@ final class PythonAlgorithm
             .collect(Collectors.joining(" ")));
     type.settings().forEach(each -> fields.add(each.name() + "=" + context.getDouble(each)));
     session = PythonSession.join(type, parameters);
+    ByteBuffer request = ByteBuffer.wrap(String.join("\0", fields).getBytes(UTF_8));
     try {
-      call("create", ByteBuffer.wrap(String.join("\0", fields).getBytes(UTF_8)));
+      session.worker().setUpWith(key, () -> callOnce("create", request));
     } catch (RuntimeException failure) {
       close();
       throw failure;
@@ -170,11 +171,7 @@ final class PythonAlgorithm
     if (session == null) {
       return;
     }
-    try {
-      session.worker().call("remove", Long.toString(key));
-    } catch (PythonException reportedBefore) {
-      // The constructor has failed or the worker has ended, so there is no instance.
-    }
+    session.remove(key);
     session.leave();
     session = null;
   }
@@ -195,16 +192,24 @@ final class PythonAlgorithm
   /** Calls a method that may change the model, and reads {@code operand} unless that is null. */
   private void change(
       ParameterVector model, ParameterVector operand, String method, ByteBuffer request) {
-    session.vector(0).copyFrom(model);
-    if (operand != null) {
-      session.vector(1).copyFrom(operand);
-    }
-    call(method, request);
+    session
+        .worker()
+        .retrying(() -> {
+          session.vector(0).copyFrom(model);
+          if (operand != null) {
+            session.vector(1).copyFrom(operand);
+          }
+          return callOnce(method, request);
+        });
     model.copyFrom(session.vector(0));
   }
 
-  @SuppressWarnings("ByteBufferBackingArray") // Every request fills an array of its own.
   private ByteBuffer call(String method, ByteBuffer request) {
+    return session.worker().retrying(() -> callOnce(method, request));
+  }
+
+  @SuppressWarnings("ByteBufferBackingArray") // Every request fills an array of its own.
+  private ByteBuffer callOnce(String method, ByteBuffer request) {
     ByteBuffer reply = ByteBuffer.wrap(session.worker().call(method, request.array()));
     for (byte kind = reply.get(); kind != DONE; kind = reply.get()) {
       reply = ByteBuffer.wrap(session.worker().call("answer", answer(kind, reply)));

@@ -1,6 +1,7 @@
 package dev.starling.algorithm.registry;
 
 import dev.starling.params.ParameterVector;
+import dev.starling.python.PythonException;
 import dev.starling.python.PythonWorker;
 import java.util.HashMap;
 import java.util.List;
@@ -37,11 +38,21 @@ final class PythonSession {
   /** Returns the worker. The first call waits until it has loaded the class. */
   PythonWorker worker() {
     if (vectors == null) {
-      PythonClass.load(key.type().code(), worker);
+      worker.setUpWith(this, () -> PythonClass.load(key.type().code(), worker));
       int bytes = Math.multiplyExact(key.parameters(), Float.BYTES);
       vectors = Stream.generate(() -> ParameterVector.over(worker.share(bytes))).limit(4).toList();
     }
     return worker;
+  }
+
+  /** Ends a learner's instance. */
+  void remove(long instance) {
+    worker.forget(instance);
+    try {
+      worker.call("remove", Long.toString(instance));
+    } catch (PythonException reportedBefore) {
+      // The constructor has failed, or the worker or the run has ended.
+    }
   }
 
   /**

@@ -1,0 +1,53 @@
+package dev.starling.python;
+
+import java.util.OptionalDouble;
+
+/**
+ * A call of Python that has not returned yet. Nothing tells a hung call from a slow one, so a call
+ * is abandoned only if it {@link #isOverdue} and also keeps its run from ending.
+ *
+ * @param method the method of the worker's session
+ * @param seconds the time since the call began
+ * @param slowestSeconds the longest earlier call of the method in this session
+ * @param abandon kills the process, so that the call throws; does nothing once it has returned
+ */
+public record PythonCall(
+    String method, long process, double seconds, OptionalDouble slowestSeconds, Runnable abandon) {
+  private static final double MIN_SECONDS = 20;
+  private static final double SLOWEST_FACTOR = 10;
+
+  /** A first call may import libraries, load weights or compile. */
+  private static final double FIRST_SECONDS = 60;
+
+  /** Returns whether the call takes far longer than the earlier ones. */
+  public boolean isOverdue() {
+    return slowestSeconds.isEmpty()
+        ? seconds > FIRST_SECONDS
+        : seconds > Math.max(MIN_SECONDS, SLOWEST_FACTOR * slowestSeconds.getAsDouble());
+  }
+
+  /**
+   * Returns whether a call before or after training, when no clock runs, has used up a run's time
+   * limit.
+   *
+   * @param limitSeconds 0 without a limit
+   */
+  public boolean outlasts(double limitSeconds) {
+    return limitSeconds > 0 && seconds > limitSeconds + FIRST_SECONDS;
+  }
+
+  /** Describes the call in one line, which quotes nothing of the user's. */
+  public String text() {
+    String subject =
+        switch (method) {
+          case "train" -> "a training batch";
+          case "predict" -> "an evaluation batch";
+          case "build", "describe" -> "the import of the code";
+          case "open_dataset" -> "the opening of the data set";
+          case "check_training", "check_export" -> "the check against PyTorch";
+          default -> "the call of " + method;
+        };
+    return "%s has not returned for %d s (Python process %d)"
+        .formatted(subject, (long) seconds, process);
+  }
+}
