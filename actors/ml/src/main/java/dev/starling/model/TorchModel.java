@@ -54,7 +54,7 @@ public final class TorchModel implements LibraryModel {
     this.classes = classes;
     boolean isSaved = !spec.savedLabels().isEmpty();
     String described =
-        worker.call(
+        worker.setUp(
             "build",
             spec.code().file().toString(),
             spec.code().name(),
@@ -78,7 +78,7 @@ public final class TorchModel implements LibraryModel {
     targets = share(maxBatch);
     weights = share(maxBatch);
     predictions = share((long) maxBatch * outputs());
-    worker.call("bind");
+    worker.setUp("bind");
   }
 
   private ParameterVector share(long values) {
@@ -160,7 +160,7 @@ public final class TorchModel implements LibraryModel {
 
   /** Sets θ to the tensors of the module that is made under a seed. */
   public void initialise(ParameterVector theta, long moduleSeed) {
-    worker.call("initialise", Long.toUnsignedString(moduleSeed));
+    worker.retrying(() -> worker.call("initialise", Long.toUnsignedString(moduleSeed)));
     theta.copyFrom(parameters);
   }
 
@@ -248,6 +248,10 @@ public final class TorchModel implements LibraryModel {
    * @param argument begins with room for the request
    */
   private byte[] compute(String method, ParameterVector theta, Batch batch, byte[] argument) {
+    return worker.retrying(() -> computeOnce(method, theta, batch, argument));
+  }
+
+  private byte[] computeOnce(String method, ParameterVector theta, Batch batch, byte[] argument) {
     if (!Objects.equals(dataset, batch.dataset())) {
       open(batch.dataset());
     }
@@ -279,7 +283,7 @@ public final class TorchModel implements LibraryModel {
       texts.addAll(List.of(other.file().toString(), Boolean.toString(other.isLabelled())));
       texts.addAll(other.classes());
     }
-    worker.call("open_dataset", texts.toArray(String[]::new));
+    worker.setUp("open_dataset", texts.toArray(String[]::new));
     dataset = other;
   }
 
