@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 
 /**
@@ -18,8 +19,10 @@ import org.agrona.ErrorHandler;
  * accident. Directories left by dead processes are removed at startup.
  */
 public final class EmbeddedDriver extends NodeDriver {
-  /** Generous, because an evaluation or a JVM pause can keep a live lane from polling for long. */
-  static final long LIVENESS_NS = 60_000_000_000L;
+  /** The client cannot die without the driver, and one slow batch on lane 0 pauses them both. */
+  private static final long LIVENESS_NS = TimeUnit.DAYS.toNanos(365);
+
+  private static final long REPLY_TIMEOUT_MS = 60_000;
 
   /** Aeron's minimum holds 8,192 counters, and a log needs three. Its default is slow to fill. */
   private static final int COUNTER_BYTES = 1 << 20;
@@ -90,7 +93,7 @@ public final class EmbeddedDriver extends NodeDriver {
         context
             .driverAgentInvoker(driver.sharedAgentInvoker())
             .useConductorAgentInvoker(true)
-            .driverTimeoutMs(LIVENESS_NS / 1_000_000));
+            .driverTimeoutMs(REPLY_TIMEOUT_MS));
   }
 
   @Override
