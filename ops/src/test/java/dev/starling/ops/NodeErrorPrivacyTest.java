@@ -208,7 +208,7 @@ class NodeErrorPrivacyTest {
 
     assertThat(cause)
         .matches(
-            "learner \\d failed: an error occurred \\(details: error \\S+ in the log of node [ab]\\)");
+            "node [ab]: learner \\d failed: an error occurred \\(details: error \\S+ in the log of node [ab]\\)");
     assertThat(LOG).anyMatch(line -> line.startsWith("error ") && line.contains(MODEL_MARKER));
   }
 

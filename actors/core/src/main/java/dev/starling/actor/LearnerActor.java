@@ -65,9 +65,13 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
       } else if (message == LearnerMessage.Stop.INSTANCE || message instanceof Saved) {
         return Behaviors.stopped();
       }
-    } catch (RuntimeException | Error fault) {
+    } catch (Throwable fault) {
       lane.onFailed(learner, fault);
-      throw fault;
+      if (fault instanceof OutOfMemoryError || fault instanceof InternalError) {
+        throw fault;
+      }
+      // Akka would end the JVM for a StackOverflowError or a LinkageError of a user's class.
+      return Behaviors.stopped();
     }
     return this;
   }

@@ -13,12 +13,19 @@ public enum RunEnd {
   /** The run was interrupted. */
   STOPPED("interrupted"),
   /** No learner can train any more, because the unfinished ones have diverged or left. */
-  DIVERGED("failed");
+  DIVERGED("failed"),
+  /** A model or an algorithm has thrown an exception, kept crashing, or hung. */
+  ERROR("error");
 
   private final String label;
 
   RunEnd(String label) {
     this.label = label;
+  }
+
+  /** Returns whether the run was cut short, and so may be resumed. */
+  public boolean isPremature() {
+    return this == STOPPED || this == ERROR;
   }
 
   /** Returns the value of {@code run.exit} in the summary. */

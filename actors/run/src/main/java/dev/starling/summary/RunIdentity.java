@@ -50,6 +50,12 @@ public record RunIdentity(
     return "interrupted".equals(exit);
   }
 
+  /** See {@link RunEnd#isPremature}. */
+  @JsonIgnore
+  public boolean isPremature() {
+    return isInterrupted() || RunEnd.ERROR.label().equals(exit);
+  }
+
   /** Returns {@link #data} for people; null if unknown. */
   public String dataName() {
     return data == null ? null : SourceSpec.displayName(data);

@@ -16,6 +16,7 @@ import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunPart;
+import dev.starling.cluster.messages.RunResult;
 import dev.starling.data.DataException;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
@@ -59,6 +60,7 @@ final class RunLifecycle {
   private final Map<String, Integer> scores = new HashMap<>();
 
   private final Set<String> nodesThatLostState = new HashSet<>();
+  private final Set<RunNode> nodesWithoutCode = new HashSet<>();
   private final Set<Integer> refusedLearners = new HashSet<>();
 
   /** The run time for which a timer is pending; NaN without one. */
@@ -230,6 +232,11 @@ final class RunLifecycle {
     } else if (message instanceof CoordinatorMessage.StepsRefused refused
         && id.equals(refused.runId())) {
       onStepsRefused(refused);
+    } else if (message instanceof CoordinatorMessage.Blocked blocked
+        && id.equals(blocked.runId())) {
+      onBlocked(blocked);
+    } else if (message instanceof CoordinatorMessage.Notice notice && id.equals(notice.runId())) {
+      notice(notice.text());
     } else if (message instanceof CoordinatorMessage.NodeLoading loading
         && id.equals(loading.runId())) {
       onLoading(loading);
@@ -370,16 +377,49 @@ final class RunLifecycle {
   /**
    * Dismisses a failed node that has no learners, and the run continues. The run fails if it has
    * not begun or if the node has learners: the cause, such as a full driver directory, may affect
-   * all nodes, and they must not be dismissed one after another.
+   * all nodes, and they must not be dismissed one after another. The run's own code never costs a
+   * node its membership, and ends a run that has begun with its models.
    */
   private void onFailure(RunNode node, NodeState.Failure failure) {
-    if (run.hasNotBegun()
+    if (failure.isOfCode() && !run.hasNotBegun() && node.isAtLeast(RunNode.State.PREPARED)) {
+      endForCode(failure.cause());
+    } else if (run.hasNotBegun()
         || !run.learnerSlots().on(node).isEmpty()
-        || run.nodes().stream().allMatch(other -> other.equals(node) || other.isLeaving())) {
+        || run.nodes().stream()
+            .allMatch(other ->
+                other.equals(node) || other.isLeaving() || nodesWithoutCode.contains(other))) {
       fail(failure.cause(), failure.kind());
+    } else if (failure.isOfCode()) {
+      if (nodesWithoutCode.add(node)) {
+        notice("the run goes on without " + failure.cause());
+      }
     } else {
       dismiss(node, failure.cause());
     }
+  }
+
+  private void endForCode(String cause) {
+    if (run.failure().isEmpty()) {
+      run.noteFailure(cause);
+      // The result has the whole traceback, but may have to wait for a slow batch elsewhere.
+      List<String> lines = cause.lines().toList();
+      notice(
+          "the run ends: "
+              + lines.getFirst().replace("Traceback (most recent call last):", "")
+              + (lines.size() > 1 ? lines.getLast() : ""));
+      requestEnd(RunEnd.ERROR);
+      onChanged();
+    }
+  }
+
+  /** Restarts the deadline, because the node itself ends a call that may not go on. */
+  private void onBlocked(CoordinatorMessage.Blocked blocked) {
+    run.node(blocked.node())
+        .ifPresent(node -> node.onBlocked(blocked, coordinator.clock().nanoTime()));
+    if (!run.isRunning()) {
+      deadline.restart();
+    }
+    run.tell(new RunEvent.Delayed(blocked.node()));
   }
 
   private void dismiss(RunNode node, String cause) {
@@ -682,7 +722,14 @@ final class RunLifecycle {
 
   private void finish() {
     if (run.learnerSlots().missing().count() < run.size()) {
-      finalEvent = new RunEvent.Finished(run.result(stoppedBy));
+      RunResult result = run.result(stoppedBy);
+      if (result.end() == RunEnd.ERROR
+          && result.test().stream().allMatch(score -> score.updates() == 0)) {
+        // There is nothing to keep.
+        fail(result.failure(), FaultKind.OTHER);
+      } else {
+        finalEvent = new RunEvent.Finished(result);
+      }
     } else {
       failDeserted("every node that had a learner has gone");
     }
@@ -694,8 +741,12 @@ final class RunLifecycle {
   }
 
   /** Ends the run without a result; {@code cause} is one line. */
-  private void fail(String cause, FaultKind kind) {
+  private void fail(String latest, FaultKind kind) {
     if (finalEvent == null) {
+      String cause =
+          run.failure().isEmpty() || run.failure().equals(latest)
+              ? latest
+              : latest + ", after " + run.failure();
       coordinator.log().warn("run {} failed: {}", run.id(), cause);
       finalEvent =
           run.phase() == RunPhase.PREPARING

@@ -5,8 +5,11 @@ import akka.actor.typed.ActorRef;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.membership.Membership;
+import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
+import java.util.List;
 import java.util.Optional;
 
 /** The coordinator's view of one node. Used by one thread. */
@@ -29,6 +32,8 @@ final class RunNode {
   private boolean isLeaving;
   private boolean isReachable = true;
   private NodeState latest;
+  private CoordinatorMessage.Blocked blocked;
+  private long blockedNs;
 
   RunNode(ActorRef<ReporterMessage> reporter, Address address) {
     this.reporter = reporter;
@@ -135,6 +140,18 @@ final class RunNode {
             && heardNs != Membership.NEVER
             && seconds > Math.max(LEAST_SILENCE_SECONDS, MISSED * interval);
     return isSilent ? seconds : 0;
+  }
+
+  void onBlocked(CoordinatorMessage.Blocked report, long nowNs) {
+    blocked = report;
+    blockedNs = nowNs;
+  }
+
+  /** Returns the slow call that the node keeps reporting, if any. */
+  List<ClusterStatus.SlowCall> slowCall(long nowNs) {
+    return blocked == null || (nowNs - blockedNs) / NANOS > LEAST_SILENCE_SECONDS
+        ? List.of()
+        : List.of(new ClusterStatus.SlowCall(blocked.call(), blocked.seconds()));
   }
 
   /** Marks the node as failed, and returns whether it was not marked before. */

@@ -59,6 +59,7 @@ final class RunState {
   private List<String> clients = List.of();
   private RunPhase phase = RunPhase.PREPARING;
   private RunEnd reason;
+  private String failure = "";
 
   /**
    * Creates the state of a run in its first phase.
@@ -143,6 +144,7 @@ final class RunState {
   /** Takes over a run whose clocks another coordinator has started. */
   void resume(RunBackup record) {
     reason = record.isEndRequested() ? record.end() : null;
+    failure = record.failure();
     statistics.addGone(record.countedByGone());
     for (int node = 0; node < record.nodes().size(); node++) {
       statistics.expect(record.nodes().get(node), record.counted().get(node));
@@ -164,6 +166,7 @@ final class RunState {
         isEndRequested(),
         phase == RunPhase.ENDING,
         isEndRequested() ? reason : RunEnd.STOPPED,
+        failure,
         churn.incarnations(),
         slots.lives(),
         slots.updates(),
@@ -369,6 +372,15 @@ final class RunState {
     reason = why;
   }
 
+  /** Returns the first failure of the run's code; empty without one. */
+  String failure() {
+    return failure;
+  }
+
+  void noteFailure(String cause) {
+    failure = failure.isEmpty() ? cause : failure;
+  }
+
   boolean isEndRequested() {
     return reason != null;
   }
@@ -385,6 +397,7 @@ final class RunState {
     if (!node.isAtLeast(RunNode.State.ENDED)) {
       node.reach(RunNode.State.ENDED);
       ends.add(end);
+      noteFailure(end.failure());
       hear(node, end.report());
     }
   }
@@ -439,7 +452,7 @@ final class RunState {
             .toList();
     return new RunResult(
         id(),
-        reason,
+        failure.isEmpty() || reason == RunEnd.STOPPED ? reason : RunEnd.ERROR,
         ends.seconds(),
         last,
         window.measured(),
@@ -449,7 +462,8 @@ final class RunState {
         readable.stream().map(RunNode::reporter).toList(),
         slots.indicesIn(readable),
         membershipLog.list(),
-        reason == RunEnd.STOPPED ? stoppedBy : "");
+        reason == RunEnd.STOPPED ? stoppedBy : "",
+        failure);
   }
 
   ActorRef<RunEvent> follower() {

@@ -91,7 +91,8 @@ public final class StatusAnswer {
                   .map(NodeReport::withoutStaleness)
                   .map(List::of)
                   .orElse(List.of()),
-              membership.capacityOf(NodeAddress.text(node.address()))));
+              membership.capacityOf(NodeAddress.text(node.address())),
+              node.slowCall(nowNs)));
     }
     nodes.sort(BY_NAME);
     ClusterStatusBuilder status =

@@ -8,6 +8,7 @@ import dev.starling.learning.stage.MicroBatchScheduler;
 import dev.starling.learning.stage.StageProtocol;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.ScoredModels;
+import dev.starling.measure.ValidationPoint;
 import dev.starling.model.Evaluation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -89,6 +90,6 @@ final class EvaluationRound implements Runnable {
             evaluation.accuracy(),
             hasDiverged,
             StageProtocol.passesOf(learner).map(MicroBatchScheduler::meanDelay).orElse(Double.NaN),
-            slot.host().best()));
+            run.canEvaluate() ? slot.host().best() : ValidationPoint.NONE));
   }
 }

@@ -176,7 +176,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
       answer.completeExceptionally(fault);
     } catch (Error fault) {
       answer.completeExceptionally(fault);
-      throw fault;
+      LaneRun.rethrowIfOfNode(fault);
     }
   }
 
@@ -260,6 +260,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
     if (placedRun != prepared) {
       closeRun();
       placedRun = prepared;
+      placedRun.python().bind();
       laneClock.reset(!placedRun.description().clock().isPaced());
       log.track().begin(placedRun.key());
       run = new LaneRun(placedRun, plane.lanesInUse(), clock, laneClock, log, watch);

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import dev.starling.actor.LearnerMessage;
 import dev.starling.actor.StartingState;
 import dev.starling.cluster.aeron.DataPlane;
+import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.frames.EgressLimit;
 import dev.starling.cluster.frames.FrameRun;
@@ -80,6 +81,8 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   private long machineStopNs;
   private double busyShareAtStop = Double.NaN;
   private boolean stopped;
+  private boolean hasFailed;
+  private boolean canEvaluate = true;
   private long nextGridIndex;
   private StalenessGrid grid;
 
@@ -102,6 +105,44 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     know(prepared.liveAtFirst());
     checkpoints = new LaneCheckpoints(prepared, this, clock, log);
     returns = new LaneReturns(prepared, this);
+  }
+
+  /** Rethrows a fault of the JVM or the transport. Any other may come from a user's code. */
+  static void rethrowIfOfNode(Throwable fault) {
+    if (fault instanceof OutOfMemoryError || fault instanceof InternalError) {
+      throw (Error) fault;
+    }
+    if (fault instanceof DataPlaneException broken) {
+      throw broken;
+    }
+  }
+
+  /** Fails the run. The lane's learners take no further input, and keep their models. */
+  void fail(int learner, Throwable fault) {
+    rethrowIfOfNode(fault);
+    hasFailed = true;
+    prepared.listener().onFailed(learner, fault);
+  }
+
+  boolean hasFailed() {
+    return hasFailed;
+  }
+
+  /** Returns false once an evaluation has failed, since each further one might hang as long. */
+  boolean canEvaluate() {
+    return canEvaluate;
+  }
+
+  /** Runs an action that evaluates a learner's model, unless an earlier one has failed. */
+  void evaluating(int learner, Runnable action) {
+    try {
+      if (canEvaluate) {
+        action.run();
+      }
+    } catch (Throwable fault) {
+      canEvaluate = false;
+      fail(learner, fault);
+    }
   }
 
   LaneCheckpoints checkpoints() {
@@ -445,6 +486,8 @@ public final class LaneRun implements FrameRun, AutoCloseable {
       }
     } catch (IllegalStateException | OutOfMemoryError tooLarge) {
       prepared.listener().onUnfit(slot.learnerId(), "it cannot move: " + tooLarge.getMessage());
+    } catch (RuntimeException | Error fault) {
+      slot.fail(fault);
     }
     return LearnerImage.withoutModel(slot.updates());
   }
@@ -467,27 +510,29 @@ public final class LaneRun implements FrameRun, AutoCloseable {
 
   /**
    * Evaluates one learner on a data set; a lane runs one evaluation at a time between two tasks.
-   * Returns NaN for a pipeline stage, which cannot predict on its own.
+   * Returns NaN for a pipeline stage, which cannot predict on its own, and if the evaluation fails.
    */
   Evaluation evaluate(Learner learner, DataSet part) {
+    Evaluation[] evaluation = {new Evaluation(Double.NaN, Double.NaN, 0)};
     if (prepared.description().isStaged()) {
-      return new Evaluation(Double.NaN, Double.NaN, 0);
+      return evaluation[0];
     }
     long before = log.track().turnTo(Occupation.EVALUATE, learner.id(), Span.NOBODY);
     long startNs = clock.nanoTime();
-    Evaluation evaluation = workspace.evaluate(learner.model(), part);
+    evaluating(learner.id(), () -> evaluation[0] = workspace.evaluate(learner.model(), part));
     log.spendWithin(LaneCounter.EVALUATION_NS, clock.nanoTime() - startNs);
     log.track().turnBack(before);
     // This may be the run's last event, and another lane may begin the next run first.
     log.track().flush();
-    return evaluation;
+    return evaluation[0];
   }
 
   /** Runs the next slice of a learner's validation, and reports any vote. */
   void validate(LearnerSlot slot) {
     long before = log.track().turnTo(Occupation.EVALUATE, slot.learnerId(), Span.NOBODY);
     long startNs = clock.nanoTime();
-    slot.host().validate().ifPresent(prepared.listener()::onVoted);
+    evaluating(
+        slot.learnerId(), () -> slot.host().validate().ifPresent(prepared.listener()::onVoted));
     long spentNs = clock.nanoTime() - startNs;
     log.spendWithin(LaneCounter.EVALUATION_NS, spentNs);
     log.add(LaneCounter.VALIDATION_NS, spentNs);
@@ -554,7 +599,12 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     if (exchanges() != null) {
       exchanges().close();
     }
-    workspace.close();
+    try {
+      workspace.close();
+    } catch (Throwable fault) {
+      // The next run must not fail for this one's model.
+      fail(0, fault);
+    }
   }
 
   /** No-op effects, for a learner that is only inspected and then closed. */

@@ -30,6 +30,9 @@ import org.agrona.concurrent.NanoClock;
  * Gives a {@link LearnerHost} the clock and the link of its lane. A push starts immediately, inside
  * the tick that requested it, and continues in later duty cycles only under back-pressure from
  * Aeron.
+ *
+ * <p>Any input may run a user's model or algorithm, so an exception in one fails the run and goes
+ * no further.
  */
 final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Taker {
   private final ActorRef<LearnerMessage> self;
@@ -49,6 +52,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   private boolean isAbsent;
   private boolean stepQueued;
   private boolean isClosed;
+  private boolean hasFailed;
 
   /**
    * @param updates update count of the model in {@code state}
@@ -103,9 +107,30 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     return safe.thenRun(() -> run.onLeft(id, updates));
   }
 
-  /** Returns whether the learner has a model that is worth saving. */
+  /** Returns whether the learner has a state that is worth saving. */
   boolean isSaveable() {
-    return learner.state().isActive() || presence.stoppedActive();
+    return !hasFailed && (learner.state().isActive() || presence.stoppedActive());
+  }
+
+  /**
+   * Fails the run. The learner has stopped in the middle of an input, so only its model is valid.
+   */
+  void fail(Throwable fault) {
+    hasFailed = true;
+    run.fail(learner.id(), fault);
+  }
+
+  /**
+   * Delivers a rare input. The frequent ones catch by themselves, so that they allocate nothing.
+   */
+  private void deliver(Runnable input) {
+    try {
+      if (!run.hasFailed()) {
+        input.run();
+      }
+    } catch (Throwable fault) {
+      fail(fault);
+    }
   }
 
   /** See {@link LearnerImage#hasAllSteps}. */
@@ -179,6 +204,10 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
    */
   void begin(BitSet known, long nowNs) {
     presence.begin();
+    deliver(() -> start(known, nowNs));
+  }
+
+  private void start(BitSet known, long nowNs) {
     boolean isRestored = beginning.isRestored();
     if (!isRestored && known != null) {
       onPeersChanged(known, nowNs);
@@ -211,7 +240,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     if (learner.state() == LearnerState.STOPPED) {
       // The recording ends with the model that its inputs lead to.
       host.endLog();
-      host.restoreBestModel(hasMetTarget);
+      run.evaluating(learner.id(), () -> host.restoreBestModel(hasMetTarget));
     }
   }
 
@@ -236,14 +265,16 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   }
 
   void onPeersChanged(BitSet known, long nowNs) {
-    host.onPeersChanged(known, nowNs);
-    settlePush();
+    deliver(() -> {
+      host.onPeersChanged(known, nowNs);
+      settlePush();
+    });
   }
 
   /** Hands the node's plan to the learner, unless it has not started or has gone. */
   void onPlan(GossipPlan plan, long nowNs) {
     if (!isAbsent && learner.state() != LearnerState.CREATED) {
-      host.onPlan(plan, nowNs);
+      deliver(() -> host.onPlan(plan, nowNs));
     }
   }
 
@@ -259,9 +290,16 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     // The actor's previous slot may have left a message behind.
     boolean isDue = stepQueued;
     stepQueued = false;
-    if (!isDue || isClosed || isAbsent) {
-      return;
+    if (isDue && !isClosed && !isAbsent && !run.hasFailed()) {
+      try {
+        trainBatch();
+      } catch (Throwable fault) {
+        fail(fault);
+      }
     }
+  }
+
+  private void trainBatch() {
     long before = log.track().turnTo(Occupation.STEP, learner.id(), Span.NOBODY);
     long startNs = clock.nanoTime();
     long nowNs = laneClock.nanoTime();
@@ -287,13 +325,20 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   }
 
   void onWake(Wake kind, long deadlineNs, long nowNs) {
+    if (run.hasFailed()) {
+      return;
+    }
     if (kind == Wake.STEP) {
       queueStep();
       return;
     }
     log.addTickLateness(nowNs - deadlineNs);
-    host.onGossipTick(nowNs);
-    settlePush();
+    try {
+      host.onGossipTick(nowNs);
+      settlePush();
+    } catch (Throwable fault) {
+      fail(fault);
+    }
   }
 
   @Override
@@ -303,6 +348,16 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
 
   @Override
   public void onFrame(FrameView frame, long nowNs) {
+    try {
+      if (!run.hasFailed()) {
+        mix(frame, nowNs);
+      }
+    } catch (Throwable fault) {
+      fail(fault);
+    }
+  }
+
+  private void mix(FrameView frame, long nowNs) {
 
     boolean awaited = learner.state() == LearnerState.AWAITING_MODEL;
     long before = log.track().turnTo(Occupation.MIX, learner.id(), frame.source());
@@ -323,7 +378,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   }
 
   boolean isSending() {
-    return cursor.isActive();
+    return cursor.isActive() && !run.hasFailed();
   }
 
   boolean isSendingRemotely() {
@@ -331,9 +386,17 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   }
 
   int continuePush() {
-    int frames = advance();
-    settlePush();
-    return frames;
+    if (run.hasFailed()) {
+      return 0;
+    }
+    try {
+      int frames = advance();
+      settlePush();
+      return frames;
+    } catch (Throwable fault) {
+      fail(fault);
+      return 0;
+    }
   }
 
   @Override
@@ -362,7 +425,11 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
       presence.end();
       host.endLog();
     } finally {
-      host.close();
+      try {
+        host.close();
+      } catch (Throwable fault) {
+        fail(fault);
+      }
     }
   }
 

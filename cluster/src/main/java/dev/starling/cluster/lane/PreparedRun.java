@@ -12,6 +12,7 @@ import dev.starling.data.LoadProgress;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.LinkLog;
 import dev.starling.measure.StalenessGrid;
+import dev.starling.python.PythonWatch;
 import dev.starling.run.AnnealVote;
 import dev.starling.run.InputLogs;
 import dev.starling.run.NodeControl;
@@ -35,6 +36,7 @@ public final class PreparedRun {
   private final InputLogs inputLogs;
   private final LinkLog links;
   private final Listener listener;
+  private final PythonWatch python = PythonWatch.current();
 
   /** Null if checkpointing is off. */
   private final CheckpointQueue saver;
@@ -77,6 +79,11 @@ public final class PreparedRun {
 
   public RunDescription description() {
     return assembly.description();
+  }
+
+  /** Returns the watch of the thread that has prepared the run, which its lanes use too. */
+  PythonWatch python() {
+    return python;
   }
 
   /** Returns the observer under which learners load their rows. */

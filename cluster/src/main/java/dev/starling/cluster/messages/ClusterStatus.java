@@ -86,6 +86,9 @@ public record ClusterStatus(
     return queue.stream().filter(run -> !run.part().runId().equals(runId)).toList();
   }
 
+  /** A call of a run's Python code that has not returned for some seconds. */
+  public record SlowCall(String text, double seconds) {}
+
   /** Returns a run that is in progress or waits for its turn. */
   public Optional<QueuedRun> queued(String id) {
     return queue.stream().filter(run -> run.part().runId().equals(id)).findFirst();
@@ -102,6 +105,7 @@ public record ClusterStatus(
    * @param state its state in the run, or else in the cluster; empty if it has none
    * @param silentSeconds time since its last message if reports are overdue; otherwise 0
    * @param report its latest report; empty before the first
+   * @param slowCall the longest slow call on the node; empty without one
    */
   public record NodeStatus(
       String name,
@@ -110,10 +114,23 @@ public record ClusterStatus(
       String state,
       double silentSeconds,
       List<NodeReport> report,
-      NodeCapacity capacity)
+      NodeCapacity capacity,
+      List<SlowCall> slowCall)
       implements ControlMessage {
     public NodeStatus {
       report = List.copyOf(report);
+    }
+
+    /** Creates the status of a node without a slow call. */
+    public NodeStatus(
+        String name,
+        String address,
+        boolean isReachable,
+        String state,
+        double silentSeconds,
+        List<NodeReport> report,
+        NodeCapacity capacity) {
+      this(name, address, isReachable, state, silentSeconds, report, capacity, List.of());
     }
 
     /** Creates the status of a node that offers no lanes to a run. */

@@ -188,16 +188,45 @@ public interface CoordinatorMessage extends ControlMessage {
   /** Carries a learner's vote on the anneal of a plateau schedule. */
   record Voted(String runId, String node, AnnealVote vote) implements CoordinatorMessage {}
 
-  /** Carries a node's final report and scores. */
+  /**
+   * Reports the longest of a node's slow calls of Python; sent once per second.
+   *
+   * @param call one line
+   */
+  record Blocked(String runId, String node, String call, double seconds)
+      implements CoordinatorMessage {}
+
+  /** Carries a line of a node for the run's client. */
+  record Notice(String runId, String text) implements CoordinatorMessage {}
+
+  /**
+   * Carries a node's final report and scores.
+   *
+   * @param failure the first failure of the run's code on the node, whose state may arrive later;
+   *     empty without one
+   */
   record NodeEnded(
       NodeReport report,
       List<LearnerScore> validation,
       List<LearnerScore> test,
-      ConsensusMoments consensus)
+      ConsensusMoments consensus,
+      String failure)
       implements CoordinatorMessage {
     public NodeEnded {
       validation = List.copyOf(validation);
       test = List.copyOf(test);
+    }
+
+    public NodeEnded(
+        NodeReport report,
+        List<LearnerScore> validation,
+        List<LearnerScore> test,
+        ConsensusMoments consensus) {
+      this(report, validation, test, consensus, "");
+    }
+
+    public NodeEnded withFailure(String cause) {
+      return new NodeEnded(report, validation, test, consensus, cause);
     }
   }
 

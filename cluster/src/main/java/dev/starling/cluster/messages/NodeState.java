@@ -50,8 +50,14 @@ public record NodeState(
    *
    * @param cause one line for other machines; never the raw message of an exception, unless the
    *     node was started with full errors
+   * @param isOfCode whether the run's own code has failed, which leaves the node and its models
+   *     usable
    */
-  public record Failure(String cause, FaultKind kind) {}
+  public record Failure(String cause, FaultKind kind, boolean isOfCode) {
+    public Failure(String cause, FaultKind kind) {
+      this(cause, kind, false);
+    }
+  }
 
   /**
    * A learner on the node. A learner that returns to the node that keeps its state is listed twice.

@@ -42,6 +42,8 @@ public record ResultFormat(ActorSystem<?> system) {
       Map.of(
           "NodeDeparture.stoppedBy",
           "",
+          "RunResult.failure",
+          "",
           "RunDescription$Data.extendsKnots",
           false,
           "Checkpoints.restarts",

@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
  * @param isEndRequested whether the clocks are to stop once no learner is moving
  * @param ending whether the clocks have been stopped
  * @param end why they stop; meaningless unless {@code isEndRequested}
+ * @param failure the first failure of the run's code; empty without one
  * @param incarnations per learner, the first incarnation that has not been used
  * @param lives per learner, the incarnation with which it last took a slot
  * @param updates per learner, the updates in its last report
@@ -41,6 +42,7 @@ public record RunBackup(
     boolean isEndRequested,
     boolean ending,
     RunEnd end,
+    String failure,
     int[] incarnations,
     int[] lives,
     long[] updates,

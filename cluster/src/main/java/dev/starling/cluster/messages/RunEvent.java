@@ -61,6 +61,9 @@ public sealed interface RunEvent extends ControlMessage {
   /** All learners have their slots and the clocks have started. */
   record Begun(int nodes, int learners) implements RunEvent {}
 
+  /** A node waits for a slow batch, which delays the progress; sent once per second. */
+  record Delayed(String node) implements RunEvent {}
+
   /** The current state of the run. */
   record Progressed(RunProgress progress) implements RunEvent {}
 
@@ -80,7 +83,9 @@ public sealed interface RunEvent extends ControlMessage {
     double atSeconds();
   }
 
-  /** A stage has been assigned to a node, a slow node excluded, or a node asked to leave. */
+  /**
+   * A notice, as of a stage that is placed, a node that is to leave, or a worker that is replaced.
+   */
   record Placed(String text, double atSeconds) implements MembershipChange {}
 
   /** Links of a node have fallen silent, or work again. */

@@ -28,6 +28,7 @@ import java.util.Set;
  * @param nodeByLearner per learner, the index of its node, or -1
  * @param membershipEvents joins and departures before the end
  * @param stoppedBy who has stopped the run; empty unless that was somebody other than the owner
+ * @param failure the first failure of the run's code, with its node; empty without one
  */
 @RecordBuilder
 public record RunResult(
@@ -42,7 +43,8 @@ public record RunResult(
     List<ActorRef<ReporterMessage>> nodes,
     int[] nodeByLearner,
     MembershipEvents membershipEvents,
-    String stoppedBy)
+    String stoppedBy,
+    String failure)
     implements ControlMessage {
 
   public RunResult {

@@ -31,6 +31,8 @@ import dev.starling.data.HeapFullException;
 import dev.starling.data.LoadProgress;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.python.PythonException;
+import dev.starling.python.PythonWatch;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import java.time.Duration;
@@ -45,6 +47,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.slf4j.Logger;
 
 /**
@@ -83,6 +87,10 @@ final class LaneHost implements RunHost {
 
   private Listener listener;
   private LoadProgress loading = new LoadProgress();
+
+  /** Null before the first run. */
+  private PythonWatch python;
+
   private PreparedRun run;
   private Readiness readiness;
   private NodeAccumulator accumulator;
@@ -118,6 +126,7 @@ final class LaneHost implements RunHost {
     tasks.reset(description.id());
     loading.cancel();
     loading = new LoadProgress();
+    watchPython(next);
     tasks.every(TELL_LOADING, this::tellLoading);
     tasks.every(START_AGAIN, () -> starting.stream().forEach(learner -> starter(learner).run()));
     starting.clear();
@@ -134,7 +143,8 @@ final class LaneHost implements RunHost {
     boolean isOwned = owned.contains(RunPart.of(description));
     RunDescription local = isOwned ? node.results().begin(description) : description;
     LaneListener fromLanes =
-        new LaneListener(description.id(), listener, tasks.asReporter(), errors, log);
+        new LaneListener(
+            description.id(), node.name(), python, listener, tasks.asReporter(), errors, log);
     tasks.whenDone(
         load(() -> new PreparedRun(assemble(local), secret, node.inputLogs(), fromLanes)),
         opened -> {
@@ -150,6 +160,22 @@ final class LaneHost implements RunHost {
         });
   }
 
+  private void watchPython(Listener next) {
+    endPython();
+    Consumer<Runnable> asReporter = tasks.asReporter();
+    python =
+        new PythonWatch(
+            node.clock(),
+            calls -> asReporter.accept(() -> next.onSlowCalls(calls)),
+            line -> asReporter.accept(() -> next.onNotice(line)));
+    python.start();
+  }
+
+  /** Frees the threads that the run's Python code blocks, and runs no more of it. */
+  void endPython() {
+    CloseHelper.close(python);
+  }
+
   private RunAssembly assemble(RunDescription description) {
     RunAssembly assembly =
         node.files().open(description, local -> RunAssembly.open(local, node.data()));
@@ -160,11 +186,17 @@ final class LaneHost implements RunHost {
 
   private <T> CompletableFuture<T> load(Supplier<T> reader) {
     LoadProgress progress = loading;
+    PythonWatch watch = python;
     return CompletableFuture.supplyAsync(
         () ->
             progress.during(() -> {
               node.results().awaitFreeLanes();
-              return reader.get();
+              PythonWatch before = watch.bind();
+              try {
+                return reader.get();
+              } finally {
+                before.bind();
+              }
             }),
         blocking);
   }
@@ -389,9 +421,12 @@ final class LaneHost implements RunHost {
               listener::report,
               result -> {
                 ended = RunPart.of(run.description());
+                endPython();
                 done.accept(result);
               })
           .begin(isUnfinished);
+    } else {
+      endPython();
     }
   }
 
@@ -537,7 +572,10 @@ final class LaneHost implements RunHost {
       return;
     }
     String cause = errors.ofNode(tasks.runId(), fault);
+    // A node that has no learners yet only stays out of a run whose Python code fails there.
+    boolean isOfCode = run == null && ExceptionUtils.indexOfType(fault, PythonException.class) >= 0;
     listener.onFailed(
-        new NodeState.Failure(NodeName.before(node.name(), cause), ErrorLine.kindOf(fault)));
+        new NodeState.Failure(
+            NodeName.before(node.name(), cause), ErrorLine.kindOf(fault), isOfCode));
   }
 }

@@ -1,11 +1,14 @@
 package dev.starling.cluster.reporter;
 
+import dev.starling.cluster.NodeName;
+import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.FaultKind;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.data.HeapFullException;
+import dev.starling.python.PythonWatch;
 import dev.starling.run.AnnealVote;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -13,6 +16,8 @@ import org.slf4j.Logger;
 /** Forwards events of the lanes to the node's reporter, or to the log. */
 record LaneListener(
     String runId,
+    String node,
+    PythonWatch python,
     RunHost.Listener run,
     Consumer<Runnable> asReporter,
     ErrorReports errors,
@@ -37,7 +42,14 @@ record LaneListener(
   public void onFailed(int learner, Throwable fault) {
     String cause = "learner " + learner + " failed: " + errors.ofLearner(runId, learner, fault);
     FaultKind kind = HeapFullException.isIn(fault) ? FaultKind.HEAP : FaultKind.OTHER;
-    asReporter.accept(() -> run.onFailed(new NodeState.Failure(cause, kind)));
+    boolean isOfCode =
+        kind == FaultKind.OTHER
+            && !(fault instanceof OutOfMemoryError
+                || fault instanceof InternalError
+                || fault instanceof DataPlaneException);
+    python.markFailed();
+    asReporter.accept(
+        () -> run.onFailed(new NodeState.Failure(NodeName.before(node, cause), kind, isOfCode)));
   }
 
   @Override

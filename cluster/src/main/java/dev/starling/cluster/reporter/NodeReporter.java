@@ -2,6 +2,7 @@ package dev.starling.cluster.reporter;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -55,7 +56,16 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   @Override
   public Receive<ReporterMessage> createReceive() {
-    return newReceiveBuilder().onAnyMessage(this::onMessage).build();
+    return newReceiveBuilder()
+        .onAnyMessage(this::onMessage)
+        .onSignal(PostStop.class, _ -> onStop())
+        .build();
+  }
+
+  /** A lane that waits for Python would keep the node from ending. */
+  private Behavior<ReporterMessage> onStop() {
+    host.endPython();
+    return this;
   }
 
   private Behavior<ReporterMessage> onMessage(ReporterMessage message) {

@@ -1,5 +1,6 @@
 package dev.starling.cluster.reporter;
 
+import dev.starling.cluster.NodeName;
 import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.lane.LearnerChange;
 import dev.starling.cluster.lane.ResumedLearner;
@@ -8,6 +9,7 @@ import dev.starling.cluster.messages.NodePlan;
 import dev.starling.cluster.messages.NodeState;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
+import dev.starling.python.PythonCall;
 import dev.starling.run.AnnealVote;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.RunEnd;
@@ -44,6 +46,7 @@ final class NodeRun implements RunHost.Listener {
   private boolean isConnected;
   private boolean hasBegun;
   private long startNs;
+  private boolean isEndRequested;
   private boolean hasStopped;
   private boolean hasMetTarget;
 
@@ -51,6 +54,9 @@ final class NodeRun implements RunHost.Listener {
   private boolean isComplete;
 
   private CoordinatorMessage.NodeEnded end;
+
+  /** Whether the client has been told of the present overdue call. */
+  private boolean hasToldOverdue;
 
   NodeRun(RunDescription description, NodeProtocol protocol, RunHost host, NanoClock clock) {
     this.description = description;
@@ -70,6 +76,7 @@ final class NodeRun implements RunHost.Listener {
   }
 
   void follow(NodePlan next, RunBackup backup) {
+    isEndRequested = backup.isEndRequested();
     if (end != null && next.repeatsResult()) {
       report(end);
     }
@@ -150,8 +157,14 @@ final class NodeRun implements RunHost.Listener {
               && learners.hasUnfinished(BitSet.valueOf(plan.live())),
           hasMetTarget,
           ended -> {
-            end = ended;
-            report(ended);
+            end =
+                ended.withFailure(
+                    failure.stream()
+                        .filter(NodeState.Failure::isOfCode)
+                        .map(NodeState.Failure::cause)
+                        .findFirst()
+                        .orElse(""));
+            report(end);
           });
     }
   }
@@ -196,11 +209,38 @@ final class NodeRun implements RunHost.Listener {
   }
 
   @Override
-  public void onFailed(NodeState.Failure first) {
-    if (failure.isEmpty()) {
-      failure = List.of(first);
+  public void onFailed(NodeState.Failure next) {
+    // The end of a run breaks off the code of a node that has not begun.
+    boolean isOver = end != null || (hasStopped && !hasBegun);
+    if (next.isOfCode()
+        ? failure.isEmpty() && !isOver
+        : failure.stream().allMatch(NodeState.Failure::isOfCode)) {
+      failure = Stream.concat(failure.stream(), Stream.of(next)).toList();
       protocol.onChanged();
     }
+  }
+
+  @Override
+  public void onSlowCalls(List<PythonCall> calls) {
+    PythonCall longest = calls.getFirst();
+    report(
+        new CoordinatorMessage.Blocked(
+            description.id(), protocol.name(), longest.text(), longest.seconds()));
+    boolean mustEnd = isEndRequested || hasStopped;
+    if (longest.isOverdue() && !hasToldOverdue && !mustEnd) {
+      onNotice(longest.text() + "; the run waits for it until it is stopped or its time is up");
+    }
+    hasToldOverdue = longest.isOverdue();
+    calls.stream()
+        .filter(PythonCall::isOverdue)
+        .filter(call -> mustEnd || (!hasBegun && call.outlasts(description.limits().seconds())))
+        .forEach(call -> call.abandon().run());
+  }
+
+  @Override
+  public void onNotice(String line) {
+    host.warn(line);
+    report(new CoordinatorMessage.Notice(description.id(), NodeName.before(protocol.name(), line)));
   }
 
   @Override

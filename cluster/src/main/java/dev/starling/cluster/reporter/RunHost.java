@@ -12,6 +12,7 @@ import dev.starling.cluster.messages.StoredOutcome;
 import dev.starling.cluster.messages.StoredQueue;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.learning.settings.Anneal;
+import dev.starling.python.PythonCall;
 import dev.starling.run.AnnealVote;
 import dev.starling.run.RunDescription;
 import java.util.BitSet;
@@ -120,6 +121,12 @@ public interface RunHost {
     void onPrepared(NodeState.Prepared prepared, List<String> clients);
 
     void onFailed(NodeState.Failure failure);
+
+    /** Receives the slow calls of Python, the longest first, once per second. */
+    void onSlowCalls(List<PythonCall> calls);
+
+    /** Receives a line for the run's client. */
+    void onNotice(String line);
 
     void onFinished(int learner);
 

@@ -30,6 +30,7 @@ import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LearnerGauges;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.NodeReport;
+import dev.starling.python.PythonCall;
 import dev.starling.run.RunDescription;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,6 +41,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -102,6 +104,11 @@ final class VirtualNode implements RunHost {
   private boolean isLoaded;
   private boolean hasStopped;
   private int connections;
+
+  /** The time at which the call that blocks the lanes began; NaN without one. */
+  private double hangSeconds = Double.NaN;
+
+  private Runnable afterHang = () -> {};
   private List<String> placement;
   private double startSeconds;
 
@@ -179,6 +186,34 @@ final class VirtualNode implements RunHost {
 
   boolean hasStopped() {
     return hasStopped;
+  }
+
+  void raise(String cause) {
+    listener.onFailed(new NodeState.Failure("node " + name + ": " + cause, FaultKind.OTHER, true));
+  }
+
+  /** Blocks the lanes in a call of Python, whose earlier calls took up to {@code slowest}. */
+  void hang(String method, OptionalDouble slowest) {
+    hangSeconds = network.seconds();
+    reportHang(method, slowest);
+  }
+
+  private void reportHang(String method, OptionalDouble slowest) {
+    if (!Double.isNaN(hangSeconds)) {
+      Runnable abandon =
+          () -> {
+            raise("abandoned");
+            endHang();
+          };
+      listener.onSlowCalls(
+          List.of(new PythonCall(method, 7, network.seconds() - hangSeconds, slowest, abandon)));
+      later(1, () -> reportHang(method, slowest));
+    }
+  }
+
+  void endHang() {
+    hangSeconds = Double.NaN;
+    afterHang.run();
   }
 
   void askToLeave() {
@@ -376,11 +411,17 @@ final class VirtualNode implements RunHost {
                   LearnerGauges.NONE)
               .laneBusy(new double[1])
               .build();
-      later(
-          2,
+      afterHang =
           () ->
-              done.accept(
-                  new CoordinatorMessage.NodeEnded(report, scores, scores, ConsensusMoments.NONE)));
+              later(
+                  2,
+                  () ->
+                      done.accept(
+                          new CoordinatorMessage.NodeEnded(
+                              report, scores, scores, ConsensusMoments.NONE)));
+      if (Double.isNaN(hangSeconds)) {
+        afterHang.run();
+      }
     }
   }
 

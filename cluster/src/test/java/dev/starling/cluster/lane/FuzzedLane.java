@@ -287,7 +287,9 @@ final class FuzzedLane implements AutoCloseable {
     public void onStepsRefused(int learner, String reason) {}
 
     @Override
-    public void onFailed(int learner, Throwable fault) {}
+    public void onFailed(int learner, Throwable fault) {
+      throw new AssertionError("learner " + learner + " has failed", fault);
+    }
 
     @Override
     public void onLeft(int learner, long updates) {}

@@ -8,6 +8,7 @@ import dev.starling.ops.options.TrustOption;
 import dev.starling.ops.process.DnsCache;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
+import dev.starling.ops.process.PythonTimeout;
 import dev.starling.ops.process.StandardOutput;
 import dev.starling.ops.terminal.Console;
 import dev.starling.platform.Daemons;
@@ -22,6 +23,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.commons.lang3.math.NumberUtils;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
@@ -53,6 +55,7 @@ public final class Starling implements Runnable {
   private static final Set<String> WITH_AKKA = Set.of("train", "node", "local");
 
   private final Console console;
+  private final Interruption interruption;
 
   @Option(
       names = "--debug",
@@ -66,7 +69,8 @@ public final class Starling implements Runnable {
       description = "Prints more log messages and a more detailed summary.")
   private boolean verbose;
 
-  private Starling(Console console) {
+  private Starling(Console console, Interruption interruption) {
+    this.interruption = interruption;
     this.console = console;
   }
 
@@ -122,7 +126,7 @@ public final class Starling implements Runnable {
   }
 
   static CommandLine commandLine(Console console, Interruption interruption, Set<String> words) {
-    Starling root = new Starling(console);
+    Starling root = new Starling(console, interruption);
     CommandLine starling = new CommandLine(root);
     Subcommands.addStandardOptions(starling);
     starling.addSubcommand(new HelpCommand());
@@ -162,7 +166,15 @@ public final class Starling implements Runnable {
       requirePlatform(parsed.subcommand().commandSpec());
       TrustOption.apply(parsed.subcommand());
     }
-    return new CommandLine.RunLast().execute(parsed);
+    // Reading the configuration imports an algorithm, before the run's own limit is known.
+    String limit =
+        parsed.hasSubcommand()
+            ? String.valueOf(parsed.subcommand().<Object>matchedOptionValue("--seconds", ""))
+            : "";
+    try (PythonTimeout _ =
+        new PythonTimeout(NumberUtils.toDouble(limit), interruption, console::warn)) {
+      return new CommandLine.RunLast().execute(parsed);
+    }
   }
 
   private static void requirePlatform(CommandSpec command) {

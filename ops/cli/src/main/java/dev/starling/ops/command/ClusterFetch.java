@@ -142,6 +142,9 @@ record ClusterFetch(
         .print(isJson ? SummaryJson.write(summary) : SummaryText.of(summary, model, false));
     PrintStream text = isJson ? console.people() : console.result();
     text.println("results     " + directory.root());
+    if (!result.failure().isEmpty()) {
+      throw TrainingRun.failureOf(result.failure(), result.stoppedBy());
+    }
     TrainingRun.requireNotStopped(runId, result.stoppedBy());
     return result.test().stream().anyMatch(score -> score.quarantined())
         ? ExitCode.DIVERGED

@@ -18,13 +18,13 @@ import dev.starling.ops.results.Outcome;
 import dev.starling.ops.runs.RunId;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.training.RunFollower;
+import dev.starling.ops.training.TrainingRun;
 import dev.starling.run.ModuleChecks;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.trial.RealTrials;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RateShortfall;
-import dev.starling.summary.RunEnd;
 import dev.starling.summary.RunMeasurements;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -89,7 +89,10 @@ final class ExperimentNodes implements RealTrials.Nodes, AutoCloseable {
     ModuleChecks.beforeTraining(assembly);
     RunDescription run = assembly.description();
     RunResult result = follow(run, reports);
-    if (result.end() == RunEnd.STOPPED || !result.membershipEvents().departures().isEmpty()) {
+    if (!result.failure().isEmpty() && !interruption.isRequested()) {
+      throw TrainingRun.failureOf(result.failure(), result.stoppedBy());
+    }
+    if (result.end().isPremature() || !result.membershipEvents().departures().isEmpty()) {
       throw new RunFailedException(
           "run %s was stopped or lost a node; the same command resumes the experiment"
               .formatted(run.id()),

@@ -64,6 +64,7 @@ public final class StatusJson {
     json.put("name", node.name())
         .put("address", node.address())
         .put("state", StatusText.state(node));
+    node.slowCall().forEach(call -> json.put("blockedBy", call.text()));
     if (node.capacity().lanes() > 0) {
       json.put("lanes", node.capacity().lanes());
     }

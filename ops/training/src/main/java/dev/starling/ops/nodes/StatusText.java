@@ -59,6 +59,10 @@ public final class StatusText {
         .map(QueuedRun::owner)
         .filter(owner -> !owner.isEmpty())
         .ifPresent(owner -> facts.add("submitted by %s", owner));
+    for (NodeStatus node : status.nodes()) {
+      node.slowCall()
+          .forEach(call -> facts.put("blocked", "node " + node.name() + ": " + call.text()));
+    }
     status.progress().forEach(now -> addProgress(now, status, facts));
     TransportText.add(status.transport(), facts);
     status.departures().forEach(gone -> facts.put("departed", gone.text()));
@@ -102,6 +106,9 @@ public final class StatusText {
     }
     if (!node.answers()) {
       return "silent " + NumberFormats.fixed(node.silentSeconds(), 0) + " s";
+    }
+    if (!node.slowCall().isEmpty()) {
+      return "blocked " + NumberFormats.fixed(node.slowCall().getFirst().seconds(), 0) + " s";
     }
     return node.state().isEmpty() ? "ready" : node.state().toLowerCase(Locale.ROOT);
   }

@@ -23,17 +23,19 @@ import java.util.stream.Collectors;
  * @param draws hashes of the seeded draws in real time; empty in a simulation, whose {@code hashes}
  *     cover them
  * @param stoppedBy who has stopped the run; empty unless that was somebody other than the owner
+ * @param failure the first failure of the run's code; empty without one
  */
 public record Outcome(
     RunMeasurements measured,
     Optional<RunHashes> hashes,
     Optional<DrawHashes> draws,
     Optional<TestPredictions> predictions,
-    String stoppedBy) {
+    String stoppedBy,
+    String failure) {
 
   /** Returns a copy with the saved model's predictions for the test set of a sharded table. */
   public Outcome with(TestPredictions ofSavedModel) {
-    return new Outcome(measured, hashes, draws, Optional.of(ofSavedModel), stoppedBy);
+    return new Outcome(measured, hashes, draws, Optional.of(ofSavedModel), stoppedBy, failure);
   }
 
   public static Outcome of(VirtualOutcome simulated) {
@@ -42,6 +44,7 @@ public record Outcome(
         Optional.of(RunHashes.of(simulated)),
         Optional.empty(),
         Optional.empty(),
+        "",
         "");
   }
 
@@ -74,7 +77,12 @@ public record Outcome(
             || run.churn().changesLearners();
     DrawHashes draws = DrawHashes.of(last.totals(), last.learners(), run.learners(), haveMoved);
     return new Outcome(
-        measured, Optional.empty(), Optional.of(draws), Optional.empty(), result.stoppedBy());
+        measured,
+        Optional.empty(),
+        Optional.of(draws),
+        Optional.empty(),
+        result.stoppedBy(),
+        result.failure());
   }
 
   private static RunMeasurements.Host host(RunResult result) {

@@ -76,6 +76,9 @@ public record FetchedRun(ClusterClient cluster, RunDescription run, RunDirectory
     directory.writeSummary(summary);
     ResumeNote.markComplete(directory);
     FollowedRun.release(nodes, run, result, models, console);
+    if (!result.failure().isEmpty()) {
+      return summary;
+    }
     try {
       new ModelFiles(directory, SavedModel.open(directory.model()).description())
           .writeForOthers(console.people());

@@ -139,7 +139,7 @@ final class FollowedRun implements AutoCloseable {
       place.readModels(result, models);
     }
     Optional<Integer> saved = models.finish(scored.validation(), request.average());
-    if (assembly.shards().isPresent()) {
+    if (assembly.shards().isPresent() && result.failure().isEmpty()) {
       saved
           .flatMap(
               learner -> scoreAllRows(assembly, learner, directory, place.tableWorkers(result)))

@@ -10,6 +10,7 @@ import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
+import dev.starling.ops.process.PythonTimeout;
 import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.ModelFiles;
@@ -25,6 +26,7 @@ import dev.starling.ops.resume.StoppedRun;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.LoadingLines;
 import dev.starling.ops.terminal.ShellWord;
+import dev.starling.python.PythonException;
 import dev.starling.run.LocalSurvey;
 import dev.starling.run.ModuleChecks;
 import dev.starling.run.RunAssembly;
@@ -115,8 +117,15 @@ public final class TrainingRun {
    * @throws InterruptedException if this thread is interrupted, which callers should not do
    */
   public ExitCode execute() throws InterruptedException {
-    try (RunLock held = request.dryRun() ? null : claim()) {
+    try (RunLock held = request.dryRun() ? null : claim();
+        PythonTimeout _ = new PythonTimeout(run.limits().seconds(), interruption, console::warn)) {
       return openAndExecute();
+    } catch (PythonException failure) {
+      if (!interruption.isRequested()) {
+        throw failure;
+      }
+      console.note(failure.getMessage());
+      return ExitCode.INTERRUPTED;
     } finally {
       run.data().here().pipes().forEach(Pipes::release);
     }
@@ -224,6 +233,9 @@ public final class TrainingRun {
       }
       throw fault;
     }
+    if (!outcome.failure().isEmpty()) {
+      return endAfterFailure(page);
+    }
     warnOfWhatCameTooLate();
     evaluator.settleSavedModel(directory, outcome, request.config());
     results.writeNumbers();
@@ -257,6 +269,27 @@ public final class TrainingRun {
     }
     // Skipping the baselines on the live page does not count as an interruption.
     return exitCode(isStopped || (interruption.isRequested() && !page.hasStopped()));
+  }
+
+  /** Writes the results that need none of the run's code, which might fail or hang again. */
+  private ExitCode endAfterFailure(RunDisplay page) {
+    results.writeNumbers();
+    StoppedRun.removeAutomaticCheckpoints(directory, run, outcome.measured().end());
+    ResumeNote.markComplete(directory);
+    page.offer(directory);
+    tellHowToContinue();
+    text.println(where());
+    if (interruption.isRequested()) {
+      console.note(outcome.failure());
+      return ExitCode.INTERRUPTED;
+    }
+    throw failureOf(outcome.failure(), outcome.stoppedBy());
+  }
+
+  /** Returns the error of a run whose code has failed, and whose results so far are written. */
+  public static RunFailedException failureOf(String failure, String stoppedBy) {
+    String stop = stoppedBy.isEmpty() ? "" : " and was stopped by " + stoppedBy;
+    return new RunFailedException("the run failed" + stop + ": " + failure, null);
   }
 
   /** Fails, after the results are written, if somebody other than its owner has stopped a run. */
@@ -346,7 +379,7 @@ public final class TrainingRun {
   }
 
   private void tellHowToContinue() {
-    if (outcome.measured().end() == RunEnd.STOPPED
+    if (outcome.measured().end().isPremature()
         && !(trainer instanceof VirtualTrainer)
         && StoppedRun.isResumable(run)) {
       text.println(

@@ -50,6 +50,26 @@ class StatusTextTest {
   }
 
   @Test
+  void shouldShowABatchThatDoesNotReturn() {
+    ClusterStatus.SlowCall call = new ClusterStatus.SlowCall("a batch has not returned", 42.3);
+    ClusterStatus status =
+        status(
+            new NodeStatus(
+                "n1",
+                "host:1",
+                true,
+                "RUNNING",
+                0,
+                List.of(report("n1")),
+                NodeCapacity.NONE,
+                List.of(call)));
+
+    assertThat(StatusText.of(status, "--cluster HOST"))
+        .contains("n1    blocked 42 s", "blocked     node n1: a batch has not returned");
+    assertThat(StatusJson.of(status)).contains("\"blockedBy\":\"a batch has not returned\"");
+  }
+
+  @Test
   void shouldTellWhichNodeWasWithoutItsMediaDriver() {
     assertThat(StatusText.of(status(node("n1", true, 0)), "--cluster HOST"))
         .endsWith(
