@@ -93,9 +93,10 @@ final class LaneCheckpoints {
   boolean trySave(LearnerSlot learnerSlot) {
     try {
       return hasGivenUp || save(learnerSlot);
-    } catch (RuntimeException | OutOfMemoryError fault) {
+    } catch (Throwable fault) {
       if (!isAutomatic) {
-        throw fault;
+        learnerSlot.fail(fault);
+        return true;
       }
       // A state that is too large to copy must not end a run that has asked for no checkpoints.
       hasGivenUp = true;

@@ -114,7 +114,7 @@ public final class StoppedRun {
       return;
     }
     File saved = Path.of(run.checkpoints().directory(), run.id()).toFile();
-    if (!saved.exists() || (end != RunEnd.STOPPED && Files.isRegularFile(directory.model()))) {
+    if (!saved.exists() || (!end.isPremature() && Files.isRegularFile(directory.model()))) {
       IoUtil.delete(directory.resume().toFile(), true);
       IoUtil.delete(saved, true);
       // Fails unless the directory is empty.
@@ -161,7 +161,7 @@ public final class StoppedRun {
   }
 
   private static void requireUnfinished(RunDirectory directory) {
-    if (directory.hasSummary() && !directory.readSummary().run().isInterrupted()) {
+    if (directory.hasSummary() && !directory.readSummary().run().isPremature()) {
       throw new IllegalArgumentException(
           "%s cannot be resumed: the run has already finished (%s)"
               .formatted(directory.root(), directory.readSummary().run().exit()));
