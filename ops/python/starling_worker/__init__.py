@@ -94,6 +94,11 @@ class BaseSession:
         self.shared.append(mmap.mmap(descriptor, 0))
         return f"/proc/{os.readlink('/proc/self')}/fd/{descriptor}"
 
+    def _code(self, _: bytes) -> str:
+        """Returns a digest of the user's files that are loaded."""
+        from . import code
+        return code.digest()
+
     def _map(self, path: bytes) -> None:
         """Takes over the memory that `_share` has made in a process that has died."""
         with open(path, "r+b", 0) as file:

@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import contextlib
+import hashlib
 import importlib
 import os
 import pickle
@@ -96,6 +97,15 @@ def unloaded() -> Iterator[None]:
 def loaded_files() -> list[str]:
     """Returns the file of the latest `load`, and the neighbours that it has imported."""
     return list(_loaded._stamps) if _loaded else []
+
+
+def digest() -> str:
+    """Returns a hash of the content of the `loaded_files`."""
+    total = hashlib.sha256()
+    for path in sorted(loaded_files()):
+        with contextlib.suppress(OSError), open(path, "rb") as file:
+            total.update(file.read())
+    return total.hexdigest()
 
 
 def _stamp(path: str) -> tuple[int, int, int] | None:

@@ -12,13 +12,15 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.agrona.BufferUtil;
@@ -53,6 +55,9 @@ public final class PythonWorker implements AutoCloseable {
   private final Map<Object, Runnable> setUp = new LinkedHashMap<>();
   private final Map<String, Long> slowestNs = new HashMap<>();
 
+  /** The methods that the present process has run. */
+  private final Set<String> called = new HashSet<>();
+
   /** Null between two calls. Whoever clears it decides whether the call returns or is abandoned. */
   private final AtomicReference<Pending> pending = new AtomicReference<>();
 
@@ -61,6 +66,9 @@ public final class PythonWorker implements AutoCloseable {
   private int deaths;
   private long replacedNs;
 
+  /** The time per row of the latest batch. */
+  private long latestRowNs;
+
   private enum State {
     LIVE,
     DEAD,
@@ -68,8 +76,8 @@ public final class PythonWorker implements AutoCloseable {
     CLOSED
   }
 
-  /** {@code slowestNs} is -1 for the first call of a method. */
-  private record Pending(String method, PythonProcess process, long startNs, long slowestNs) {}
+  private record Pending(
+      String method, PythonProcess process, long startNs, boolean isFirst, long expectedNs) {}
 
   private PythonWorker(String role) {
     this.role = role;
@@ -105,27 +113,56 @@ public final class PythonWorker implements AutoCloseable {
    *     usable, or if the process has ended or the call is abandoned
    */
   public byte[] call(String method, byte[] argument) {
+    return call(method, argument, 0, _ -> Optional.empty());
+  }
+
+  /** Like {@link #call(String, byte[])}, for a call whose time grows with its rows. */
+  public byte[] callOnBatch(String method, byte[] argument, int rows) {
+    return call(method, argument, rows, _ -> Optional.empty());
+  }
+
+  /**
+   * Like {@link #call(String, byte[])}, for a method that may reply with questions. The watch sees
+   * all of it as one call, so that a loop of questions counts as a hang.
+   *
+   * @param answers gives the argument of the method {@code answer} if a reply is a question
+   */
+  public byte[] converse(
+      String method, byte[] argument, Function<byte[], Optional<byte[]>> answers) {
+    return call(method, argument, 0, answers);
+  }
+
+  private byte[] call(
+      String method, byte[] argument, int rows, Function<byte[], Optional<byte[]>> answers) {
     if (state == State.CLOSED) {
       throw new IllegalStateException("the Python session is closed");
     }
     process = process.orNewIfBroken();
-    Pending call = new Pending(method, process, watch.nowNs(), slowestNs.getOrDefault(method, -1L));
+    long expectedNs = slowestNs.getOrDefault(method, rows * latestRowNs);
+    Pending call = new Pending(method, process, watch.nowNs(), called.add(method), expectedNs);
     pending.set(call);
     byte[] result;
     try {
       // Not earlier: a watch that closes now must either see the call or refuse it.
       watch.requireOpen();
       result = process.call(method, argument);
+      for (var answer = answers.apply(result); answer.isPresent(); answer = answers.apply(result)) {
+        result = process.call("answer", answer.get());
+      }
     } catch (IOException broken) {
       end(call);
       state = State.DEAD;
       throw new PythonException(process.describeEnd(), broken);
-    } catch (PythonException raised) {
+    } catch (RuntimeException raised) {
       end(call);
       throw raised;
     }
     end(call);
-    slowestNs.merge(method, watch.nowNs() - call.startNs, Math::max);
+    long tookNs = watch.nowNs() - call.startNs;
+    slowestNs.merge(method, tookNs, Math::max);
+    if (rows > 0) {
+      latestRowNs = tookNs / rows;
+    }
     return result;
   }
 
@@ -146,7 +183,8 @@ public final class PythonWorker implements AutoCloseable {
         call.method,
         call.process.pid(),
         (watch.nowNs() - call.startNs) / NANOS,
-        call.slowestNs < 0 ? OptionalDouble.empty() : OptionalDouble.of(call.slowestNs / NANOS),
+        call.isFirst,
+        call.expectedNs / NANOS,
         () -> {
           if (pending.compareAndSet(call, null)) {
             call.process.kill();
@@ -165,6 +203,11 @@ public final class PythonWorker implements AutoCloseable {
           }
         });
     return first;
+  }
+
+  /** Makes a replacement of the process fail if the user's loaded files have changed by then. */
+  public void requireSameCode() {
+    setUp("_code");
   }
 
   /** Runs {@code calls} now, and in every replacement of the process until {@link #forget}. */
@@ -212,7 +255,7 @@ public final class PythonWorker implements AutoCloseable {
     process.end();
     process = PythonProcess.acquire(role);
     state = State.LIVE;
-    slowestNs.clear();
+    called.clear();
     setUp.values().forEach(Runnable::run);
     replacedNs = watch.nowNs();
   }

@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -140,6 +142,34 @@ class PythonWorkerTest {
     }
     try (PythonWorker worker = open()) {
       assertThat(worker.call("run", "os.getpid()")).isNotEqualTo(failed);
+    }
+  }
+
+  @Test
+  void shouldNotLetAReplacementRunAFileThatHasChanged() throws IOException {
+    try (PythonWorker worker = open()) {
+      worker.requireSameCode();
+      dieOnce(worker);
+      Files.writeString(file, CODE + "rate = 2");
+
+      assertThatThrownBy(() -> dieOnce(worker)).hasMessageContaining("code has changed");
+    }
+  }
+
+  @Test
+  void shouldSeeALoopOfQuestionsAsOneHungCall() {
+    try (PythonWorker worker = open()) {
+      worker.call("run", "setattr(self, 'answer', lambda _: 'again')");
+      Function<byte[], Optional<byte[]>> answers =
+          reply -> {
+            nowNs.addAndGet(TimeUnit.SECONDS.toNanos(1));
+            watch.poll();
+            slow.stream().filter(PythonCall::isOverdue).forEach(call -> call.abandon().run());
+            return Optional.of(reply);
+          };
+
+      assertThatThrownBy(() -> worker.converse("run", new byte[] {'0'}, answers))
+          .hasMessageContaining("the call of run has not returned");
     }
   }
 

@@ -64,6 +64,7 @@ public final class TorchModel implements LibraryModel {
             Long.toUnsignedString(spec.seed().orElse(0)),
             spec.seed().isEmpty() ? "1" : "2",
             Boolean.toString(!isSaved && spec.seed().isPresent()));
+    worker.requireSameCode();
     layout =
         isSaved
             ? new TorchLayout(described, spec.savedLabels(), spec.code())
@@ -272,7 +273,7 @@ public final class TorchModel implements LibraryModel {
           .putInt(batch.rows())
           .putInt(isWeighted ? 1 : 0);
       // The worker replies nothing if it has spent θ on finding out how to call the module.
-      reply = worker.call(method, argument);
+      reply = worker.callOnBatch(method, argument, batch.rows());
     } while (reply.length == 0);
     return reply;
   }

@@ -82,10 +82,10 @@ public record Checkpoints(
   /**
    * Returns the incarnation with which learners start in this part; each restart adds 1. Parts
    * never share incarnations, so a model restored from an earlier part cannot hold a version that
-   * is ahead of its origin.
+   * is ahead of its origin. A start from the beginning restores no model, and is like the first.
    */
   public int firstIncarnation() {
-    return (part << RETURNS_BITS) + (restarts << RESTART_SHIFT);
+    return isResumed() ? (part << RETURNS_BITS) + (restarts << RESTART_SHIFT) : 0;
   }
 
   /** Returns a copy with another directory. */

@@ -197,6 +197,12 @@ public record RunDescription(
         .toList();
   }
 
+  /** Returns whether the model or the algorithm is a user's, in Python or as a Java class. */
+  public boolean hasOwnCode() {
+    return Stream.of(model, gossip.algorithm().name())
+        .anyMatch(name -> PythonCode.isNamedBy(name) || name.startsWith("class:"));
+  }
+
   /**
    * Returns whether this is a paced {@link ShortRun} whose learners wait for each other if they are
    * on several machines. A stated difference of speeds or a change of members keeps them apart.

@@ -9,8 +9,10 @@ import dev.starling.run.Checkpoints;
 import dev.starling.run.RunDescription;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -27,6 +29,9 @@ final class QueueRecovery {
   private final RunQueue queue;
   private final NanoClock clock;
   private final List<RestoredQueue.Saved> checkpoints = new ArrayList<>();
+
+  /** The restored runs that the nodes which are still absent may have trained. */
+  private final Set<RunPart> doubtful = new HashSet<>();
 
   /** The size of the cluster for which the next run waits; 0 if it does not wait. */
   private int awaitedNodes;
@@ -45,11 +50,17 @@ final class QueueRecovery {
    */
   void merge(RestoredQueue offer, boolean isBusy) {
     offer.queue().ended().forEach(queue::noteEnded);
-    if (queue.merge(offer.queue().runs(), offer.submissions(), isBusy) && !isBusy) {
-      await(offer.queue().nodes());
+    boolean hasGrown = queue.merge(offer.queue().runs(), offer.submissions(), isBusy);
+    if (isBusy) {
+      return;
     }
-    if (!isBusy) {
-      checkpoints.addAll(offer.checkpoints());
+    checkpoints.addAll(offer.checkpoints());
+    if (hasGrown) {
+      offer.queue().runs().forEach(run -> doubtful.add(run.part()));
+    }
+    // A coordinator that takes over during the wait has the queue already.
+    if (hasGrown || queue.first().filter(run -> run.starts() > 0).isPresent()) {
+      await(offer.queue().nodes());
     }
   }
 
@@ -67,6 +78,9 @@ final class QueueRecovery {
    * Ends the wait if {@code nodes}, which have offered their queues, are enough, or at its timeout.
    */
   void check(int nodes) {
+    if (awaitedNodes > 0 && nodes >= awaitedNodes) {
+      doubtful.clear();
+    }
     if (nodes >= awaitedNodes || clock.nanoTime() - sinceNs >= NODES_TIMEOUT.toNanos()) {
       awaitedNodes = 0;
     }
@@ -78,9 +92,10 @@ final class QueueRecovery {
       return Optional.of(
           "it was interrupted %d times, and is not started again".formatted(next.starts()));
     }
-    return next.starts() > 0 && run.privacy().isEnabled() && savedOf(next.part()).isEmpty()
+    boolean mayHaveRun = next.starts() > 0 || doubtful.contains(next.part());
+    return mayHaveRun && run.privacy().isEnabled() && savedOf(next.part()).isEmpty()
         ? Optional.of(
-            "its nodes went down, and without checkpoints a second start would spend the privacy budget twice: set checkpoint.dir to a shared directory")
+            "its nodes went down, and without checkpoints a second start could spend the privacy budget twice: set checkpoint.dir to a shared directory")
         : Optional.empty();
   }
 

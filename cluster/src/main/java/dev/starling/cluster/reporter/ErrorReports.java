@@ -1,6 +1,7 @@
 package dev.starling.cluster.reporter;
 
 import dev.starling.data.ShareableText;
+import dev.starling.python.PythonException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 
@@ -42,6 +43,10 @@ public final class ErrorReports {
   /** Returns the line to send about a learner that has thrown {@code fault}. */
   String ofLearner(String runId, int learner, Throwable fault) {
     if (!redacts) {
+      // The line has no location, unless it is a traceback of Python.
+      if (!ErrorLine.isOfData(fault) && !(fault instanceof PythonException)) {
+        log.error("run {}: learner {} failed", runId, learner, fault);
+      }
       return ErrorLine.isOfData(fault) ? ErrorLine.of(fault) : fault.toString();
     }
     String shared =

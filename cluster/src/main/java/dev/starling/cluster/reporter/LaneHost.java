@@ -31,7 +31,6 @@ import dev.starling.data.HeapFullException;
 import dev.starling.data.LoadProgress;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.python.PythonException;
 import dev.starling.python.PythonWatch;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -48,7 +47,6 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
-import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.slf4j.Logger;
 
 /**
@@ -91,6 +89,7 @@ final class LaneHost implements RunHost {
   /** Null before the first run. */
   private PythonWatch python;
 
+  private boolean hasOwnCode;
   private PreparedRun run;
   private Readiness readiness;
   private NodeAccumulator accumulator;
@@ -126,6 +125,7 @@ final class LaneHost implements RunHost {
     tasks.reset(description.id());
     loading.cancel();
     loading = new LoadProgress();
+    hasOwnCode = description.hasOwnCode();
     watchPython(next);
     tasks.every(TELL_LOADING, this::tellLoading);
     tasks.every(START_AGAIN, () -> starting.stream().forEach(learner -> starter(learner).run()));
@@ -572,8 +572,8 @@ final class LaneHost implements RunHost {
       return;
     }
     String cause = errors.ofNode(tasks.runId(), fault);
-    // A node that has no learners yet only stays out of a run whose Python code fails there.
-    boolean isOfCode = run == null && ExceptionUtils.indexOfType(fault, PythonException.class) >= 0;
+    // A node that has no learners yet only stays out of a run whose code fails or is refused there.
+    boolean isOfCode = run == null && hasOwnCode;
     listener.onFailed(
         new NodeState.Failure(
             NodeName.before(node.name(), cause), ErrorLine.kindOf(fault), isOfCode));

@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -26,18 +27,22 @@ public final class StoreDirectory {
   private StoreDirectory() {}
 
   /**
-   * Returns {@code own} if it exists and is free. Otherwise prefers a free store of another address
-   * that holds runs.
+   * Returns {@code own} if it is free and holds runs. Otherwise prefers a free store of another
+   * address that does. If {@code own} exists, the stores of other ports are those of other nodes.
    */
   public static synchronized Path claim(Path own) {
     try {
       Platform.current().createPrivateDirectory(own.getParent());
-      if (Files.isDirectory(own) && tryLock(own)) {
-        return own;
-      }
-      for (Path other : children(own.getParent(), ADDRESS).sorted().toList()) {
-        if (children(other, "run-.*").findAny().isPresent() && tryLock(other)) {
-          return other;
+      String name = own.getFileName().toString();
+      String pattern =
+          Files.isDirectory(own)
+              ? ".+" + Pattern.quote(name.substring(Math.max(0, name.lastIndexOf('_')))) + "\\+*"
+              : ADDRESS;
+      Stream<Path> others =
+          children(own.getParent(), pattern).filter(other -> !Files.exists(markOf(other))).sorted();
+      for (Path store : Stream.concat(Stream.of(own), others).toList()) {
+        if (holdsRuns(store) && tryLock(store)) {
+          return store;
         }
       }
       Path free = own;
@@ -54,17 +59,26 @@ public final class StoreDirectory {
   /**
    * Keeps other nodes from taking the store of a node with a name, which may look like an address.
    */
-  public static synchronized Path claimNamed(Path own) {
+  public static Path claimNamed(Path own) {
     try {
       if (own.getFileName().toString().matches(ADDRESS)) {
         Platform.current().createPrivateDirectory(own.getParent());
-        tryLock(own);
+        Files.write(markOf(own), new byte[0]);
       }
-    } catch (IOException noLocks) {
-      // No node takes another's store without locks.
-      return own;
+    } catch (IOException unwritable) {
+      // The store reports this when it first writes.
     }
     return own;
+  }
+
+  private static Path markOf(Path store) {
+    return store.resolveSibling(store.getFileName() + ".named");
+  }
+
+  private static boolean holdsRuns(Path store) {
+    return Stream.concat(children(store, "run-.*"), children(store.resolve("checkpoints"), ".+"))
+        .findAny()
+        .isPresent();
   }
 
   private static boolean tryLock(Path store) throws IOException {

@@ -113,11 +113,11 @@ class CodeFailuresTest {
   }
 
   @Test
-  void shouldEndAHungImportAMinuteAfterTheTimeLimit() {
+  void shouldEndAHungImportHalfAnHourAfterTheTimeLimit() {
     second.loadSeconds = 1e6;
     cluster.submit(VirtualNodes.describe(6, 0, 100, List.of()));
     second.hang("build", OptionalDouble.empty());
-    network.run(155);
+    network.run(1895);
     assertThat(cluster.hasEnded()).isFalse();
     network.run(10);
 

@@ -146,7 +146,9 @@ class QueueRecoveryTest {
     cluster.kill(home);
     cluster.await(() -> outcomeOf("a").isPresent());
 
-    assertThat(outcomeOf("a").orElseThrow().run().checkpoints().restarts()).isOne();
+    Checkpoints again = outcomeOf("a").orElseThrow().run().checkpoints();
+    assertThat(again.restarts()).isOne();
+    assertThat(again.firstIncarnation()).as("that of a start from the beginning").isZero();
   }
 
   @Test
@@ -187,6 +189,20 @@ class QueueRecoveryTest {
     cluster.await(() -> outcomeOf("run").isPresent());
 
     assertThat(cluster.members).allMatch(node -> node.opened.isEmpty());
+    assertThat(outcomeOf("run").orElseThrow().finalEvent().toString()).contains("privacy budget");
+  }
+
+  @Test
+  void shouldNotStartAPrivateRunThatAbsentNodesMayHaveTrained() {
+    submit("a", 20);
+    submit(
+        RunDescriptionBuilder.builder(VirtualNodes.describe(3, 20, 0, List.of()))
+            .privacy(new PrivacySettings(1, 1e-5, 1, 0.1, 0))
+            .build());
+    VirtualNode alone = cluster.restart(cluster.killAll().getFirst());
+    cluster.await(() -> outcomeOf("run").isPresent());
+
+    assertThat(alone.opened).containsExactly("a");
     assertThat(outcomeOf("run").orElseThrow().finalEvent().toString()).contains("privacy budget");
   }
 

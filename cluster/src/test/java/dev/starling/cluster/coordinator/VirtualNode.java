@@ -206,7 +206,14 @@ final class VirtualNode implements RunHost {
             endHang();
           };
       listener.onSlowCalls(
-          List.of(new PythonCall(method, 7, network.seconds() - hangSeconds, slowest, abandon)));
+          List.of(
+              new PythonCall(
+                  method,
+                  7,
+                  network.seconds() - hangSeconds,
+                  slowest.isEmpty(),
+                  slowest.orElse(0),
+                  abandon)));
       later(1, () -> reportHang(method, slowest));
     }
   }

@@ -29,8 +29,18 @@ class StoreDirectoryTest {
     assertThat(StoreDirectory.claim(fresh)).isEqualTo(fresh);
 
     storeWithRun("10_0_0_1_25520");
-    Path own = Files.createDirectory(folder.resolve("10_0_0_2_25520"));
+    Path own = storeWithRun("10_0_0_2_25520");
     assertThat(StoreDirectory.claim(own)).isEqualTo(own);
+  }
+
+  @Test
+  void shouldFindItsCheckpointsWhenAnEarlierAddressReturns() throws IOException {
+    Path earlier = Files.createDirectory(folder.resolve("10_0_0_1_25520"));
+    storeWithRun("10_0_0_1_25530");
+    Path later = folder.resolve("10_0_0_2_25520");
+    Files.createDirectories(later.resolve("checkpoints/a"));
+
+    assertThat(StoreDirectory.claim(earlier)).isEqualTo(later);
   }
 
   private Path storeWithRun(String name) throws IOException {

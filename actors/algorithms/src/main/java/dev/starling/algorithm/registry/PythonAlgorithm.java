@@ -14,6 +14,7 @@ import dev.starling.params.StateWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -210,14 +211,19 @@ final class PythonAlgorithm
 
   @SuppressWarnings("ByteBufferBackingArray") // Every request fills an array of its own.
   private ByteBuffer callOnce(String method, ByteBuffer request) {
-    ByteBuffer reply = ByteBuffer.wrap(session.worker().call(method, request.array()));
-    for (byte kind = reply.get(); kind != DONE; kind = reply.get()) {
-      reply = ByteBuffer.wrap(session.worker().call("answer", answer(kind, reply)));
-    }
+    ByteBuffer reply = afterKind(session.worker().converse(method, request.array(), this::answer));
     for (int records = reply.getInt(); records > 0; records--) {
       context.record(type.metrics().get(reply.getInt()), reply.getDouble());
     }
     return reply;
+  }
+
+  private static ByteBuffer afterKind(byte[] reply) {
+    return ByteBuffer.wrap(reply).position(1);
+  }
+
+  private Optional<byte[]> answer(byte[] reply) {
+    return reply[0] == DONE ? Optional.empty() : Optional.of(answer(reply[0], afterKind(reply)));
   }
 
   private byte[] answer(byte kind, ByteBuffer question) {

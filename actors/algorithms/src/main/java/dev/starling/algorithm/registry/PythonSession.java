@@ -39,6 +39,7 @@ final class PythonSession {
   PythonWorker worker() {
     if (vectors == null) {
       worker.setUpWith(this, () -> PythonClass.load(key.type().code(), worker));
+      worker.requireSameCode();
       int bytes = Math.multiplyExact(key.parameters(), Float.BYTES);
       vectors = Stream.generate(() -> ParameterVector.over(worker.share(bytes))).limit(4).toList();
     }

@@ -37,7 +37,9 @@ public final class PythonTimeout implements AutoCloseable {
 
   private void onSlow(List<PythonCall> calls) {
     PythonCall longest = calls.getFirst();
-    if (longest.isOverdue() && (interruption.isRequested() || longest.outlasts(limitSeconds))) {
+    // After Ctrl-Z and fg, a healthy call looks overdue for one poll.
+    boolean isTooLong = hasWarned && longest.outlasts(limitSeconds);
+    if (longest.isOverdue() && (interruption.isRequested() || isTooLong)) {
       // Whatever catches the error and tries again would hang again.
       watch.close(longest.text() + ", so that process was ended");
     } else if (longest.isOverdue() && !hasWarned) {

@@ -119,6 +119,11 @@ public final class RunEvaluator {
    */
   public void describeLatestModel(RunDirectory directory) {
     directory.write(directory.versions(), Versions.text(run.seed()) + TrainedData.line(data));
+    recordRows(directory);
+  }
+
+  /** Records the rows behind models that are saved as they are, without running the run's code. */
+  public void recordRows(RunDirectory directory) {
     recordRows(directory, new float[0]);
   }
 

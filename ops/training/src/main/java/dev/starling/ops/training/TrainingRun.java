@@ -273,6 +273,7 @@ public final class TrainingRun {
 
   /** Writes the results that need none of the run's code, which might fail or hang again. */
   private ExitCode endAfterFailure(RunDisplay page) {
+    evaluator.recordRows(directory);
     results.writeNumbers();
     StoppedRun.removeAutomaticCheckpoints(directory, run, outcome.measured().end());
     ResumeNote.markComplete(directory);
@@ -519,9 +520,7 @@ public final class TrainingRun {
           assembly,
           directory,
           page.showing(row ->
-              (begun == null
-                      ? Optional.of(row).filter(any -> isNew(row) || !trainer.outlivesClient())
-                      : begun.following(row).filter(this::isNew))
+              (begun == null ? Optional.of(row) : begun.following(row).filter(this::isNew))
                   .ifPresent(whole -> {
                     metrics.append(whole);
                     rows.add(whole);
@@ -539,10 +538,7 @@ public final class TrainingRun {
     }
   }
 
-  /**
-   * The curve from the nodes overlaps with the first events of a run in progress, and a restart
-   * repeats some time.
-   */
+  /** The curve from the nodes overlaps with the first events of a run in progress. */
   private boolean isNew(MetricsRow row) {
     return rows.isEmpty() || row.seconds() > rows.getLast().seconds();
   }
