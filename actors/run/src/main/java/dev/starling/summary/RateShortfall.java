@@ -48,7 +48,10 @@ public record RateShortfall(double share, String text) {
     }
     double pushes =
         totals.get(LearnerCounter.GOSSIP_TICKS) - totals.get(LearnerCounter.PUSHES_BUSY);
-    Optional<RateShortfall> ofUpdates = of("updates", updates, updateRate, learnerSeconds, 0);
+    Optional<RateShortfall> ofUpdates =
+        wereHeldBack(measured)
+            ? Optional.empty()
+            : of("updates", updates, updateRate, learnerSeconds, 0);
     double timeVariance = hadIdleLearners ? 1 / updates : 0;
     Optional<RateShortfall> ofPushes =
         of("pushes", pushes, askedGossipRate(measured), learnerSeconds, timeVariance);
@@ -69,6 +72,14 @@ public record RateShortfall(double share, String text) {
       return Optional.of(new RateShortfall(1 - count / expected, text));
     }
     return Optional.empty();
+  }
+
+  /** In a short run on several machines, the fastest learners wait for the others by design. */
+  private static boolean wereHeldBack(RunMeasurements measured) {
+    TransportSummary transport = measured.host().transport();
+    return measured.run().holdsPacedLearnersBack()
+        && transport != null
+        && transport.tcpLinks() + transport.udpLinks() > 0;
   }
 
   /** In rounds and in pipelines, learners wait for each other by design. */
