@@ -390,7 +390,9 @@ public final class LaneRun implements FrameRun, AutoCloseable {
       control.poll(plane, directory, lane, laneClock.cycleStartNs(), laneClock.nanoTime());
     } else if (begun && !stopped && !hasPlanned) {
       hasPlanned = true;
-      if (prepared.description().holdsPacedLearnersBack() && spansMachines(plane, directory)) {
+      if (prepared.description().holdsPacedLearnersBack()
+          && prepared.description().clock().lead() > 0
+          && spansMachines(plane, directory)) {
         slots.forEach(slot -> slot.onPlan(GossipPlan.HOLD_BACK, laneClock.nanoTime()));
       }
     }
