@@ -84,6 +84,9 @@ class BaseSession:
     def _close(self) -> None:
         """Ends the session. Java does not wait for it."""
 
+    def _after_reply(self) -> None:
+        """Works while Java does. An exception ends the process."""
+
     def _share(self, size: bytes) -> str:
         # Not every build of Python has os.memfd_create.
         descriptor = ctypes.CDLL(None, use_errno=True).memfd_create(b"starling", 1)  # MFD_CLOEXEC
@@ -164,3 +167,5 @@ def main() -> None:
                 channel.send(getattr(session, method)(argument))
         except BaseException as error:
             channel.send(describe(error), failed=True)
+        if session is not None:
+            session._after_reply()

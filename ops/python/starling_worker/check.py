@@ -124,6 +124,7 @@ class Check:
         rate, gradient = 0.0, self._replica.tensors.gradient
         for step in range(_STEPS):
             self._at_theta(lambda: self._replica.train(_LEARNER, step, self._batch.copy), keeps_changes=True)
+            self._replica.end_batch()
             if step == 0:
                 trained = [part.tensor.data.norm() for part in self._replica.tensors.parts if part.role == "TRAINED"]
                 length = float(gradient.norm())

@@ -52,6 +52,7 @@ class Session(BaseSession):
         super().__init__(channel)
         self._undo = contextlib.ExitStack()
         self._samples: Samples | None = None
+        self._has_trained = False
 
     def build(self, argument: bytes) -> str:
         """Makes the module, and returns a line for each tensor in θ."""
@@ -105,7 +106,12 @@ class Session(BaseSession):
             loss, missing = self._replica.train(learner, seed, lambda: self._batch(rows, is_weighted))
         except Repeat:
             return None
+        self._has_trained = True
         return _LOSS.pack(loss) + struct.pack(f">{len(missing)}i", *missing) if missing else _LOSS.pack(loss)
+
+    def _after_reply(self) -> None:
+        if self._has_trained:
+            self._replica.end_batch()
 
     def predict(self, request: bytes) -> bytes | None:
         """Also writes the targets that came with the inputs, because a Dataset may draw them."""

@@ -35,6 +35,7 @@ class Replica:
         self.tensors = ModuleTensors(instance, others, has_loss, is_version_1)
         self.objective = Objective(recipe, instance)
         self._learners: dict[int, Changes] = {}
+        self._open_batch: tuple[int, Changes, Tensor, Any] | None = None
         # The trained batches, and their number from which an evaluation is next compared with a learner's state.
         self._batches, self._next_comparison = 0, math.inf if is_version_1 else 0
         self._undo = contextlib.ExitStack()
@@ -64,7 +65,10 @@ class Replica:
         self.tensors.rebind()
 
     def train(self, learner: int, seed: int, read: Callable[[], Batch]) -> tuple[float, list[int]]:
-        """Computes the gradient at θ, and returns the loss and the result of `ModuleTensors.collect`."""
+        """Computes the gradient at θ, and returns the loss and the result of `ModuleTensors.collect`.
+
+        If it returns, call `end_batch` next.
+        """
         self.tensors.pull()
         self.recipe.seed(seed)
         batch = read()
@@ -80,24 +84,33 @@ class Replica:
             if not loss.requires_grad and not is_unlabelled:
                 raise Refusal("the loss does not depend on any parameter that requires a gradient")
             missing = self.tensors.collect()
+            changes = self._state.take_tensors()
+            self._require_saved(changes)
         except BaseException as error:
             self.discard_changes()
             self._try_other_layout(error)
             raise
-        self._keep(learner, self._state.take())
-        self._batches += 1
+        self._open_batch = learner, changes, loss, output
         value = loss.item()
         # PyTorch's mean over no labels is NaN, with a gradient of 0.
         return 0.0 if is_unlabelled and math.isnan(value) else value, missing
 
-    def _keep(self, learner: int, changes: Changes) -> None:
-        if changes or learner in self._learners:
-            self._learners[learner] = changes
-            for entry in self.tensors.unsaved:
-                if ModuleState.is_among(entry.tensor, changes):
-                    raise Refusal(f"training changes {entry.name}, but only {MAX_ENCODED_BYTES >> 20} MiB of buffers"
-                                  " with integers or huge values can be saved: make it a float32 buffer, or register it"
-                                  " with persistent=False")
+    def end_batch(self) -> None:
+        """Does the part of `train` that Java need not wait for, and frees the graph. Idempotent."""
+        if self._open_batch is not None:
+            learner, changes = self._open_batch[:2]
+            self._open_batch = None
+            changes |= self._state.take_containers()
+            if changes or learner in self._learners:
+                self._learners[learner] = changes
+            self._batches += 1
+
+    def _require_saved(self, changes: Changes) -> None:
+        for entry in self.tensors.unsaved:
+            if ModuleState.is_among(entry.tensor, changes):
+                raise Refusal(f"training changes {entry.name}, but only {MAX_ENCODED_BYTES >> 20} MiB of buffers"
+                              " with integers or huge values can be saved: make it a float32 buffer, or register it"
+                              " with persistent=False")
 
     def predict(self, read: Callable[[], Batch]) -> tuple[Tensor, Batch]:
         """Returns the predictions at θ, and the batch that they are for."""

@@ -188,20 +188,23 @@ class ModuleState:
             and tensor.is_leaf and not tensor.is_inference() and 0 not in tensor.stride()]
         self._others.append(_Flags([tensor for _, tensor in contents.tensors if isinstance(tensor, nn.Parameter)]))
 
-    def _changed(self) -> list[Any]:
-        changed = [each for each in self._others if each.is_changed()]
-        if list(map(len, self._views)) != self._lengths or not all(
-                map(operator.is_, itertools.chain.from_iterable(self._views), self._items)):
-            changed += [each for each in self._containers if each.is_changed()]
-        return changed
-
     def put(self, changes: Changes) -> None:
         for place, content in changes.items():
             place.put(content)
 
     def take(self) -> Changes:
         """Returns the changes since the module was made, and undoes them."""
-        return {place: place.take() for place in self._changed()}
+        return self.take_tensors() | self.take_containers()
+
+    def take_tensors(self) -> Changes:
+        return {place: place.take() for place in self._others if place.is_changed()}
+
+    def take_containers(self) -> Changes:
+        """Reads no tensor's values, so Java may write the shared memory meanwhile."""
+        if list(map(len, self._views)) == self._lengths and all(
+                map(operator.is_, itertools.chain.from_iterable(self._views), self._items)):
+            return {}
+        return {place: place.take() for place in self._containers if place.is_changed()}
 
     def names(self, changes: Changes) -> list[str]:
         self.put(changes)
