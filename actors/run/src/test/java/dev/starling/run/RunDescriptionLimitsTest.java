@@ -15,11 +15,13 @@ class RunDescriptionLimitsTest {
 
   @Test
   void shouldMoveTheCosineHorizonWithTheLimits() {
-    RunDescription run = describe("run.updates=100").withLimits(LONGER);
+    // The default bound depends on the length too.
+    String bound = "gossip.max-staleness=0";
+    RunDescription run = describe("run.updates=100", bound).withLimits(LONGER);
 
     assertThat(LearnerPlan.of(run, 0, 1, 0).optimizer().schedule())
         .isEqualTo(new StepSchedule(StepSchedule.Shape.COSINE, 0.6, 500, 2_000_000_000L));
-    assertThat(run).isEqualTo(describe("run.updates=500", "run.seconds=2"));
+    assertThat(run).isEqualTo(describe("run.updates=500", "run.seconds=2", bound));
   }
 
   @Test

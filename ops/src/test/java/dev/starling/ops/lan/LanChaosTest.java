@@ -1,6 +1,7 @@
 package dev.starling.ops.lan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.starling.ops.Capture;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -127,9 +127,7 @@ class LanChaosTest {
         cluster.startTogether(victims, MACHINES);
       }
 
-      SoftAssertions softly = new SoftAssertions();
-      causes.forEach((id, cause) -> fetch(cluster, id, cause, softly));
-      softly.assertAll();
+      assertAll(causes.keySet().stream().map(id -> () -> fetch(cluster, id, causes.get(id))));
       requireAlive(cluster);
     }
   }
@@ -144,16 +142,16 @@ class LanChaosTest {
     return RUN_ID.matcher(submitter.log()).results().map(MatchResult::group).toList().getLast();
   }
 
-  private void fetch(LanCluster cluster, String id, String cause, SoftAssertions softly) {
+  private void fetch(LanCluster cluster, String id, String cause) {
     Path out = folder.resolve(id);
     LanJvm fetch = cluster.ask("fetch " + id + " --trust-code --out " + out);
     int code = fetch.awaitEnd(TIMEOUT_SECONDS);
     if (cause.isEmpty()) {
-      softly.assertThat(code).as(fetch.log()).isZero();
-      softly.assertThat(accuracyOf(out)).as(fetch.log()).isGreaterThan(0.85);
+      assertThat(code).as(fetch.log()).isZero();
+      assertThat(accuracyOf(out)).as(fetch.log()).isGreaterThan(0.85);
     } else {
-      softly.assertThat(code).as(fetch.log()).isOne();
-      softly.assertThat(fetch.log()).contains(cause).containsPattern("node n[123]");
+      assertThat(code).as(fetch.log()).isOne();
+      assertThat(fetch.log()).contains(cause).containsPattern("node n[123]");
     }
   }
 
