@@ -159,7 +159,9 @@ class ResolverTest {
     "gossip.staleness-target=1, gossip.staleness-target=3",
     // A larger target also raises the default staleness bound, as ControlRulesTest checks.
     "gossip.max-staleness=0 gossip.staleness-target=1, gossip.max-staleness=0 gossip.staleness-target=4",
-    "run.updates=50, run.updates=2000",
+    "run.updates=500, run.updates=2000",
+    // So does the length of a short run.
+    "gossip.max-staleness=0 run.updates=50, gossip.max-staleness=0 run.updates=2000",
     "gossip.capacity=fixed gossip.rate=0, gossip.capacity=fixed gossip.rate=80"
   })
   void shouldDifferInOneLineAlone(String one, String other) {
