@@ -101,7 +101,10 @@ class DerivedValuesEndToEndTest {
   @Test
   void shouldStoreConfigurationsThatDifferInTheStalenessTargetAlone() throws IOException {
     for (String target : List.of("0.5", "1", "4")) {
-      succeed("simulate --updates 5 --staleness-target " + target + " " + SMALL, target);
+      // The default bound of a short run is at least twice the target.
+      succeed(
+          "simulate --updates 5 --max-staleness 0 --staleness-target " + target + " " + SMALL,
+          target);
 
       assertThat(stored(target).replace("staleness-target = " + target + "\n", ""))
           .contains("# auto: ")
