@@ -125,7 +125,7 @@ public final class PythonWorker implements AutoCloseable {
    * Like {@link #call(String, byte[])}, for a method that may reply with questions. The watch sees
    * all of it as one call, so that a loop of questions counts as a hang.
    *
-   * @param answers gives the argument of the method {@code answer} if a reply is a question
+   * @param answers gives what Python gets back, if a reply is a question
    */
   public byte[] converse(
       String method, byte[] argument, Function<byte[], Optional<byte[]>> answers) {

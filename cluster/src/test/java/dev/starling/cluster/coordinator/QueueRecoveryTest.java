@@ -81,7 +81,7 @@ class QueueRecoveryTest {
     List<VirtualNode> others = cluster.killAll();
 
     VirtualNode alone = cluster.restart(stale);
-    cluster.network.run(QueueRecovery.NODES_TIMEOUT.toSeconds() - 1);
+    cluster.network.run(QueueRecovery.NODES_TIMEOUT.toSeconds() - 1.0);
     assertThat(alone.opened).as("while it waits for the others").isEmpty();
     cluster.await(() -> alone.isRunning);
     others.forEach(cluster::restart);
