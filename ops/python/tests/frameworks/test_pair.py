@@ -4,11 +4,13 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 from support import TIMEOUT_SECONDS
 
 HERE = Path(__file__).parent
 
 
+@pytest.mark.long
 def test_two_members_train_on_other_batches_and_save_the_same_model(tmp_path, group, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", str(HERE.parents[1]))
     members = [subprocess.Popen([sys.executable, HERE / "member.py", tmp_path, name, json.dumps(group)])

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the pytest suite of the scripts in ops/bench, which needs the launcher. */
 @Tag("system")
 @Tag("concurrent")
+@Tag("long")
 class BenchmarkScriptsIT {
   @Test
   void shouldPassTheirPytestSuite(@TempDir Path folder) throws IOException, InterruptedException {

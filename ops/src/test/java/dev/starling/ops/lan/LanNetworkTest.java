@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Networks with unequal MTUs, port forwarding and firewalls. */
 @Tag("system")
 @Tag("concurrent")
+@Tag("long")
 class LanNetworkTest {
   private static final String PRIVATE = "10.9.9.9";
   private static final String TCP = "TCP port 25571";

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs one round of the script {@code restarts}: three nodes listed by name, two replaced. */
 @Tag("system")
 @Tag("concurrent")
+@Tag("long")
 @EnabledOnOs(OS.LINUX)
 class RestartsIT {
   private static final Path SCRIPT = Path.of("src/test/bash/restarts").toAbsolutePath();
