@@ -12,7 +12,7 @@ from torch import Tensor
 from . import Refusal
 from .instance import Instance
 from .objective import Batch, Objective
-from .replica import NOISE_FACTOR, Repeat, Replica, distance, leave_unit_interval
+from .replica import NOISE_FACTOR, NOISE_SAMPLES, Repeat, Replica, distance, exceeds_noise, leave_unit_interval
 from .state import Contents, ModuleState
 from .tensors import converted
 
@@ -84,8 +84,10 @@ class Check:
             if tensor.shape == values.shape:
                 tensor.data.copy_(values)
         # A used instance shows what its own generators have drawn, and a new one what the seed leaves open.
-        others = [self._train_plain(each, rate, is_disturbed=True) for each in (first, self._plain_instance())]
-        return plain, _excess(ours, plain, start, others)
+        others = [self._train_plain(first, rate, is_disturbed=True)]
+        while (excess := _excess(ours, plain, start, others)) and len(others) < NOISE_SAMPLES:
+            others.append(self._train_plain(self._plain_instance(), rate, is_disturbed=True))
+        return plain, excess
 
     def export(self, file: str) -> None:
         """Loads a `model.pt` of θ into a new module.
@@ -100,9 +102,10 @@ class Check:
             return  # The check before training has said so.
         instance.restore_modes()
         instance.module.load_state_dict(torch.load(file, weights_only=False), strict=False)
-        first, second = self._plain_scores(instance), self._plain_scores(instance)
+        first = self._plain_scores(instance)
         difference = distance(ours, first)
-        if difference > _CHANGE_TOLERANCE * distance(ours, 0) + NOISE_FACTOR * distance(first, second):
+        if exceeds_noise(difference - _CHANGE_TOLERANCE * distance(ours, 0),
+                         lambda: distance(first, self._plain_scores(instance))):
             raise Refusal(f"model.pt does not give the reported scores: in a new {self._recipe.name}, the outputs for"
                           f" {len(ours)} samples differ by {difference:.2g}. Its state_dict must have all tensors that"
                           " training changes, and load_state_dict must restore them. model.npy is not affected")

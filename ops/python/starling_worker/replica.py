@@ -19,6 +19,8 @@ from .tensors import MAX_ENCODED_BYTES, ModuleTensors
 _PROBE_DEVIATIONS = (0.03, 0.3, 3.0, 30.0)
 # A difference between outputs counts from this share of their norm, and if it is many times that of a repetition.
 _OUTPUT_TOLERANCE, NOISE_FACTOR = 1e-4, 10
+# One repetition is close by chance in one of 16 cases, if the module draws a single random number.
+NOISE_SAMPLES = 8
 
 
 class Repeat(Exception):
@@ -139,14 +141,17 @@ class Replica:
     def _require_complete_state_dict(self, batch: Batch) -> None:
         """Refuses a module whose predictions depend on what its training has changed outside θ."""
         changes, theta = next(iter(self._learners.values())), self._shared_theta.clone()
-        outputs = []
-        for each in (changes, {}, {}):
-            self.recipe.seed(0)
-            outputs.append(self._evaluate(batch.copy(), each))
+
+        def evaluate(state: Changes) -> Tensor:
+            output = self._evaluate(batch.copy(), state)
             self._shared_theta.copy_(theta)
-        trained, saved, again = outputs
+            self.recipe.seed(0)
+            return output
+
         self.recipe.seed(0)
-        if distance(trained, saved) > _OUTPUT_TOLERANCE * distance(saved, 0) + NOISE_FACTOR * distance(saved, again):
+        trained, saved = evaluate(changes), evaluate({})
+        if exceeds_noise(distance(trained, saved) - _OUTPUT_TOLERANCE * distance(saved, 0),
+                         lambda: distance(saved, evaluate({}))):
             raise Refusal(f"{self.recipe.name} predicts with state that training changes, and that a saved model would"
                           f" lack: {', '.join(self._state.names(changes)[:10])}. Keep it in a buffer of constant shape"
                           " (register_buffer). If a buffer gets its shape in training, call the module on a batch"
@@ -223,6 +228,11 @@ def distance(first: Tensor, second: Tensor | int) -> float:
     """Returns the Euclidean distance, without the entries that are not finite."""
     kind = torch.complex64 if first.is_complex() else torch.float32
     return float((first.to(kind) - torch.as_tensor(second).to(kind)).abs().nan_to_num(0, 0).norm())
+
+
+def exceeds_noise(difference: float, repeat: Callable[[], float]) -> bool:
+    """`repeat` returns the difference that a further repetition makes."""
+    return difference > 0 and all(difference > NOISE_FACTOR * repeat() for _ in range(NOISE_SAMPLES))
 
 
 def leave_unit_interval(scores: Tensor) -> bool:
