@@ -165,9 +165,13 @@ class ArchiveIT {
   @Test
   void shouldTrainFromTheArchiveAlone() throws IOException, InterruptedException {
     Path run = folder.resolve("a run");
-    Installation.Answer answer =
-        installation.starling(
-            "train", "--learners", "2", "--updates", "50", "--no-bounds", "--out", run.toString());
+    List<String> command = new ArrayList<>(List.of(installation.command().toString()));
+    command.addAll(ShellLine.words("train --learners 2 --updates 50 --no-bounds --out"));
+    command.add(run.toString());
+
+    // The first start writes the class data archive, which takes minutes on a busy machine.
+    Installation.Answer answer = installation.run(Map.of(), 600, command);
+
     assertThat(answer.code()).as(answer.text()).isZero();
     assertThat(answer.text()).contains("updates     50 by the slowest learner");
     assertThat(run.resolve("summary.json")).isNotEmptyFile();
