@@ -100,6 +100,10 @@ public final class RunFollower {
     boolean isAccepted = false;
     while (true) {
       RunEvent event = events.poll(waitSeconds, TimeUnit.SECONDS);
+      // First, because a detaching client leaves as soon as its run is accepted.
+      if (event instanceof RunEvent.Queued place) {
+        queued.accept(place);
+      }
       if (!isAccepted
           && (event instanceof RunEvent.Begun
               || (event instanceof RunEvent.Queued place && place.isReady()))) {
@@ -111,8 +115,6 @@ public final class RunFollower {
         throw isAccepted ? silent : failed(silent.getMessage());
       } else if (event instanceof RunEvent.Begun) {
         waitSeconds = timeoutSeconds;
-      } else if (event instanceof RunEvent.Queued place) {
-        queued.accept(place);
       } else if (event instanceof RunEvent.Loading node) {
         loading.accept(node);
       } else if (event instanceof RunEvent.Progressed step) {
