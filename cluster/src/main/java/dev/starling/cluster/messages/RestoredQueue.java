@@ -4,7 +4,7 @@ import dev.starling.checkpoint.CheckpointSurvey;
 import java.util.List;
 
 /**
- * What a node has of the queue from before its restart.
+ * A node's stored queue from before its restart.
  *
  * @param submissions those of the queue's runs that the node has
  * @param checkpoints the node's checkpoints of the runs that had been started
