@@ -98,6 +98,8 @@ class SiteOperationTest {
         .hasSize(4)
         .containsOnly(SiteRequest.digest(theta));
     Path run = sites.of("a").resolve("runs").resolve(id);
+    // The site saves its state again with the personal model, and writes the page after that.
+    Federation.await("the page of site a", () -> Files.exists(run.resolve("report.html")));
     ObjectNode state = (ObjectNode) Federation.json(run.resolve("state.json"));
     ((ObjectNode) state.get("result")).put("theta", new byte[theta.length * Float.BYTES]);
     Files.writeString(run.resolve("state.json"), state.toString());
