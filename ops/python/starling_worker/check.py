@@ -132,7 +132,7 @@ class Check:
                 trained = [part.tensor.data.norm() for part in self._replica.tensors.parts if part.role == "TRAINED"]
                 length = float(gradient.norm())
                 rate = _STEP_SHARE * max(1.0, float(torch.stack(trained).norm())) / length if length else 0.0
-            self._theta[:len(gradient)].add_(gradient.cpu(), alpha=-rate)
+            self._theta[:len(gradient)].add_(gradient, alpha=-rate)
         return rate
 
     def _values_of_replica(self) -> Result:
@@ -173,7 +173,7 @@ class Check:
         for step in range(_STEPS):
             self._recipe.seed(step)
             batch = self._batch.copy()
-            output = instance.module(*batch.inputs)
+            output = instance(*batch.inputs)
             objective.loss(output, objective.scores(output, len(batch.targets)), batch,
                            self._replica.returns_probabilities.get(True, False)).backward()
             for parameter in parameters:
@@ -186,7 +186,7 @@ class Check:
         instance.set_training(False)
         self._recipe.seed(0)
         with torch.no_grad():
-            output = instance.module(*self._batch.copy().inputs)
+            output = instance(*self._batch.copy().inputs)
             return Objective(self._recipe, instance).scores(output, len(self._batch.targets)).to("cpu", copy=True)
 
 

@@ -8,6 +8,7 @@ import torch
 from starling._generators import seed_generators
 from starling._torch_tensors import Entry, entries
 from torch import nn
+from torch.utils._pytree import tree_map
 
 from . import Refusal
 
@@ -22,12 +23,13 @@ class Recipe(NamedTuple):
     features: int
     classes: int
     device: torch.device | None
+    autocast: torch.dtype | None = None
 
     def seed(self, seed: int) -> None:
         seed_generators(seed)
-        # This visits every kind of device, which takes longer than a small model's step.
+        # torch.manual_seed would visit every kind of device, which takes longer than a small model's step.
         if self.device is not None:
-            torch.manual_seed(seed)
+            getattr(torch, self.device.type).manual_seed(seed)
 
 
 class Instance:
@@ -39,7 +41,7 @@ class Instance:
     """
 
     def __init__(self, recipe: Recipe, load: Callable[[str], Any], seed: int) -> None:
-        source = load(recipe.name)
+        self._recipe, source = recipe, load(recipe.name)
         recipe.seed(seed)
         self.module = _made(source, recipe)
         self.roots: dict[str, Any] = {"": self.module}
@@ -53,6 +55,14 @@ class Instance:
         self._first_modes = [(each, each.training) for each in self.module.modules()]
         self._frozen = list(_frozen_parts(self.module))
         self.set_training(True)
+
+    def __call__(self, *inputs: Any) -> Any:
+        """Calls the module. Under autocast the loss still gets float32, as PyTorch's own losses would convert to."""
+        if self._recipe.autocast is None:
+            return self.module(*inputs)
+        device = self._recipe.device
+        with torch.autocast("cpu" if device is None else device.type, self._recipe.autocast):
+            return _as_float32(self.module(*inputs))
 
     def entries(self) -> list[Entry]:
         """Returns the parameters and buffers of the module, and then those of the loss, under all their names."""
@@ -69,6 +79,12 @@ class Instance:
         for module, mode in self._first_modes:
             if module.training != mode:
                 module.train(mode)
+
+
+def _as_float32(output: Any) -> Any:
+    """Keeps the types of the containers, such as the outputs of Transformers."""
+    return tree_map(lambda each: each.float() if isinstance(each, torch.Tensor) and each.is_floating_point() else each,
+                    output)
 
 
 def _made(source: Any, recipe: Recipe) -> nn.Module:

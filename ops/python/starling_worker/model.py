@@ -19,11 +19,14 @@ except ModuleNotFoundError as missing:
     raise Refusal(f"{sys.executable} cannot import PyTorch ({missing}): install it, or set STARLING_PYTHON to a Python"
                   " that has it") from None
 
+from . import device as devices
 from .check import Check
 from .dataset import Samples
 from .instance import Instance, Recipe
 from .objective import Batch
+from .queued import QueuedTraining
 from .replica import Repeat, Replica
+from .vectors import Vectors
 
 # The seed, the learner, the number of rows, and whether they have weights.
 _REQUEST = struct.Struct(">QiIi")
@@ -45,7 +48,8 @@ warnings.filterwarnings("error", "Using a target size")
 class Session(BaseSession):
     """Java calls `build`, shares the memory, calls `bind`, and then the other methods in any order.
 
-    `train` and `predict` return nothing if Java must write θ and the batch again, and repeat the call.
+    `train` and `predict` return nothing if Java must write θ and the batch again, and repeat the call. With any device
+    but the CPU, θ and the gradient are among the `Vectors`, and Java trains through `queue`.
     """
 
     def __init__(self, channel: Channel) -> None:
@@ -56,13 +60,18 @@ class Session(BaseSession):
 
     def build(self, argument: bytes) -> str:
         """Makes the module, and returns a line for each tensor in θ."""
-        self._path, name, query, features, classes, seed, version, has_loss = texts(argument)
+        self._path, name, query, features, classes, seed, version, has_loss, has_learners = texts(argument)
         options = dict(option.split("=", 1) for option in query.split("&") if option)
         self._shape = [int(size) for size in options.get("shape", features).split("x")]
         if math.prod(self._shape) != int(features):
             raise Refusal(f"shape={options['shape']} does not fit the {features} features of a sample")
-        device = None if options.get("device", "cpu") == "cpu" else torch.device(options["device"])
-        self._recipe, self._seed = Recipe(name, options.get("loss"), int(features), int(classes), device), int(seed)
+        if options.get("device", "cpu") != "cpu":
+            devices.prefer_deterministic_kernels(self._undo)
+        device = devices.choose(options.get("device", "cpu"), has_learners == "true", self._undo)
+        self._vectors = Vectors(device, self._train_queued)
+        autocast = getattr(torch, options["autocast"]) if "autocast" in options else None
+        self._recipe = Recipe(name, options.get("loss"), int(features), int(classes), device, autocast)
+        self._seed = int(seed)
         # What the file draws at its top level must not depend on the run that loads it first.
         self._recipe.seed(0)
         instance = self._make(self._seed)
@@ -75,14 +84,20 @@ class Session(BaseSession):
     def _make(self, seed: int) -> Instance:
         return Instance(self._recipe, functools.partial(code.load, self._path), seed)
 
-    def bind(self, _: bytes) -> None:
-        self._theta, gradient, inputs, targets, self._weights, predictions = (
+    def bind(self, argument: bytes) -> None:
+        """The argument has the length and the addresses of θ and the gradient, unless they are shared."""
+        *vectors, inputs, targets, self._weights, predictions = (
             torch.frombuffer(memory, dtype=torch.float32) for memory in self.shared)
+        if argument:
+            length, *addresses = map(int, texts(argument))
+            vectors = [self._vectors.view(address, length) for address in addresses]
+        self._theta, gradient = vectors
         features = inputs.view(-1, *self._shape)
         # Slicing takes a twentieth of a small model's step. The user's code gets aliases, which it may reshape.
         self._rows = functools.lru_cache(4)(lambda rows: (features[:rows], targets[:rows]))
         self._predictions = predictions.view(-1, max(1, self._recipe.classes))
         self._replica.bind(self._theta, gradient)
+        self._queued = QueuedTraining(self._replica, self._vectors, self._theta, self._step_on)
 
     def _close(self) -> None:
         self._undo.close()
@@ -107,7 +122,22 @@ class Session(BaseSession):
         except Repeat:
             return None
         self._has_trained = True
-        return _LOSS.pack(loss) + struct.pack(f">{len(missing)}i", *missing) if missing else _LOSS.pack(loss)
+        return _reply(loss, missing)
+
+    def queue(self, operations: bytes) -> bytes | None:
+        return self._vectors.run(operations)
+
+    def _train_queued(self, address: int, request: bytearray) -> bytes:
+        return _reply(*self._queued.train(address, request))
+
+    def _step_on(self, request: bytearray) -> tuple[int, float, list[int]]:
+        """The inputs, the targets and the weights follow the request, since Java is already at a later batch."""
+        seed, learner, rows, is_weighted = _REQUEST.unpack_from(request)
+        start = _REQUEST.size
+        for memory, values in zip(self.shared, (rows * self._recipe.features, rows, rows)):
+            memory[:4 * values] = memoryview(request)[start:start + 4 * values]
+            start += 4 * values
+        return learner, *self._replica.train(learner, seed, lambda: self._batch(rows, is_weighted))
 
     def _after_reply(self) -> None:
         if self._has_trained:
@@ -165,3 +195,7 @@ class Session(BaseSession):
         if self._samples is not None:
             return self._samples.batch(features[:, _ROW_FEATURE].long(), targets, weights, device)
         return Batch((features.detach() if device is None else features.to(device),), targets, weights)
+
+
+def _reply(loss: float, missing: list[int]) -> bytes:
+    return _LOSS.pack(loss) + struct.pack(f">{len(missing)}i", *missing) if missing else _LOSS.pack(loss)

@@ -49,7 +49,7 @@ class Replica:
 
     def bind(self, theta: Tensor, gradient: Tensor) -> None:
         self._undo.callback(self.tensors.unbind)
-        self._shared_theta = theta
+        self._theta = theta
         self.tensors.bind(theta, gradient, self.recipe.device)
         for each in self.instance.module.modules():
             if type(each) is nn.Conv2d and self.recipe.device is None and torch.__version__ >= "2":
@@ -140,11 +140,11 @@ class Replica:
 
     def _require_complete_state_dict(self, batch: Batch) -> None:
         """Refuses a module whose predictions depend on what its training has changed outside θ."""
-        changes, theta = next(iter(self._learners.values())), self._shared_theta.clone()
+        changes, theta = next(iter(self._learners.values())), self._theta.clone()
 
         def evaluate(state: Changes) -> Tensor:
             output = self._evaluate(batch.copy(), state)
-            self._shared_theta.copy_(theta)
+            self._theta.copy_(theta)
             self.recipe.seed(0)
             return output
 
@@ -177,7 +177,7 @@ class Replica:
             self.discard_changes()
 
     def _forward(self, batch: Batch, is_training: bool) -> tuple[Any, Tensor]:
-        output = self.instance.module(*batch.inputs)
+        output = self.instance(*batch.inputs)
         scores = self.objective.scores(output, len(batch.targets))
         if is_training not in self.returns_probabilities:
             if leave_unit_interval(scores):
@@ -198,7 +198,7 @@ class Replica:
                 for tensor, values in zip(trained, first):
                     tensor.data.copy_(values + sign * deviation * torch.randn_like(values))
                 try:
-                    output = self.instance.module(*batch.copy().inputs)
+                    output = self.instance(*batch.copy().inputs)
                     scores = self.objective.scores(output, len(batch.targets))
                 except Exception:
                     continue  # The module may reject such parameters.

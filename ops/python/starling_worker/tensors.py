@@ -31,7 +31,7 @@ class Part(NamedTuple):
 
 
 class ModuleTensors:
-    """The tensors of one instance. On another device than the CPU, they are views of a copy of θ.
+    """The tensors of one instance.
 
     Java writes θ before each call, so a call may change θ freely. `pull` precedes the user's code, and `collect` or
     `rebind` follows it.
@@ -88,9 +88,7 @@ class ModuleTensors:
     def bind(self, theta: Tensor, gradient: Tensor, device: torch.device | None) -> None:
         """Java's vectors may be longer than the parts."""
         length = sum(part.length for part in self.parts)
-        self._shared, self._shared_gradient = theta[:length], gradient[:length]
-        self.theta, self.gradient = (vector if device is None else torch.empty_like(vector, device=device)
-                                     for vector in (self._shared, self._shared_gradient))
+        self.theta, self.gradient = theta[:length], gradient[:length]
         views, slopes = self._views(self.theta), self._views(self.gradient)
         self._words = []
         for part in self.parts:
@@ -147,8 +145,6 @@ class ModuleTensors:
 
     def pull(self) -> None:
         """Takes θ as Java has written it."""
-        if self.theta is not self._shared:
-            self.theta.copy_(self._shared)
         # An algorithm that extrapolates can carry a falling variance below 0, whose root would make every output NaN.
         for variance in self._variances:
             variance.abs_()
@@ -182,8 +178,6 @@ class ModuleTensors:
                               " it require one from the start, and use torch.no_grad() while it must not change")
         self._adopt_changes()
         self._push()
-        if self.gradient is not self._shared_gradient:
-            self._shared_gradient.copy_(self.gradient)
         return missing
 
     def rebind(self) -> None:
@@ -198,8 +192,6 @@ class ModuleTensors:
     def _push(self) -> None:
         for piece, words in self._words:
             torch.mul(words, _WORD_UNIT, out=piece)
-        if self.theta is not self._shared:
-            self._shared.copy_(self.theta)
 
     def _current_signature(self) -> list[int]:
         return [*map(Tensor.data_ptr, self._tensors), *map(Tensor.numel, self._tensors)]

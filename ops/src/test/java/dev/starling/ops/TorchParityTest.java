@@ -104,7 +104,7 @@ class TorchParityTest {
 
   /** The device cpu:0 takes the path of any other device. */
   @ParameterizedTest
-  @ValueSource(strings = {"assigned", "tied", "observing", "reparametrized"})
+  @ValueSource(strings = {"assigned", "tied", "observing", "reparametrized", "skipping"})
   void shouldFollowSgdOnAnotherDevice(String name) throws IOException {
     assertThat(differenceAfter20Steps(name, "?device=cpu:0", 0.05, 0.9, 0)).isLessThan(1e-5);
   }

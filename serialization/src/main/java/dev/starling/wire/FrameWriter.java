@@ -17,6 +17,7 @@ import org.agrona.UnsafeApi;
  * sending thread reuses one writer, which allocates nothing. Used by one thread.
  */
 public final class FrameWriter {
+  private final ParameterView slice = new ParameterView();
   private long run;
   private int source;
   private int target;
@@ -145,7 +146,11 @@ public final class FrameWriter {
     requireRoom(buffer, frameOffset, bytes);
     encodeHeader(buffer, frameOffset, kind, parameterOffset, count);
     copyParameters(
-        theta.address(), parameterOffset, buffer, frameOffset + FrameLayout.HEADER_BYTES, count);
+        slice.wrap(theta, parameterOffset, count).address(),
+        0,
+        buffer,
+        frameOffset + FrameLayout.HEADER_BYTES,
+        count);
     return bytes;
   }
 

@@ -1,8 +1,8 @@
 package dev.starling.sim;
 
+import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.version.VersionVector;
-import org.agrona.UnsafeApi;
 
 /**
  * One copy of a delayed message. Each frame's payload is copied as it leaves, because the source
@@ -47,13 +47,7 @@ final class MessageInFlight implements AutoCloseable {
 
   /** Copies the current values of a range of parameters. */
   void capture(ParameterVector from, int offset, int length) {
-    if (offset < 0 || length < 0 || offset > Math.min(from.length(), theta.length()) - length) {
-      throw new IndexOutOfBoundsException(
-          "parameters " + offset + " to " + (offset + length) + " of " + theta.length());
-    }
-    long skipped = (long) offset * Float.BYTES;
-    UnsafeApi.copyMemory(
-        from.address() + skipped, theta.address() + skipped, (long) length * Float.BYTES);
+    Kernels.copy(from, offset, theta, offset, length);
   }
 
   @Override

@@ -100,8 +100,13 @@ final class Scoring {
     long steps = cluster.counters().get(LearnerCounter.STEPS);
     long interval = Math.min(steps / 2, TRAINED_PER_SCORED * stepsPerEvaluation);
     dueSteps = stepsPerEvaluation == 0 ? 0 : steps + Math.max(stepsPerEvaluation, interval);
+    try (ModelDistance disagreement = new ModelDistance(workspace.parameters())) {
+      return score(disagreement);
+    }
+  }
+
+  private ScoredModels score(ModelDistance disagreement) {
     List<LearnerScore> scores = new ArrayList<>();
-    ModelDistance disagreement = new ModelDistance(workspace.parameters());
     for (int id : scored) {
       Learner learner = cluster.learner(id);
       if (learner == null) {

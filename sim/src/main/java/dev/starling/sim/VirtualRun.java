@@ -94,7 +94,7 @@ public final class VirtualRun {
       throw new IllegalArgumentException(
           "run.stages = %d cannot be combined with simulated churn".formatted(run.stages()));
     }
-    try (Workspace workspace = assembly.newWorkspace();
+    try (Workspace workspace = assembly.newLearnersWorkspace();
         VirtualCluster cluster =
             new VirtualCluster(
                 run.learners(),
@@ -144,7 +144,9 @@ public final class VirtualRun {
     }
     cluster.stop();
     scoring.restoreBestModels(exit);
-    return outcome(exit);
+    try (ModelDistance disagreement = new ModelDistance(workspace.parameters())) {
+      return outcome(exit, disagreement);
+    }
   }
 
   private void evaluate() {
@@ -225,9 +227,8 @@ public final class VirtualRun {
     return Math.min(1, Math.max(bySeconds, byUpdates));
   }
 
-  private VirtualOutcome outcome(RunEnd exit) {
+  private VirtualOutcome outcome(RunEnd exit, ModelDistance disagreement) {
     List<LearnerResult> results = new ArrayList<>();
-    ModelDistance disagreement = new ModelDistance(workspace.parameters());
     TraceHash models = new TraceHash();
     for (int id = 0; id < run.learners(); id++) {
       Learner learner = cluster.learner(id);

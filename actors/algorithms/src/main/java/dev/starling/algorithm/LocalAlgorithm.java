@@ -3,10 +3,10 @@ package dev.starling.algorithm;
 import dev.starling.algorithm.robust.Attack;
 import dev.starling.algorithm.robust.Attacks;
 import dev.starling.algorithm.robust.RobustRules;
-import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import dev.starling.params.TensorMask;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -106,8 +106,8 @@ public abstract class LocalAlgorithm implements Optimizer {
   }
 
   @Override
-  public void skip(List<LayerRange> tensors) {
-    local.skip(tensors);
+  public void restrictTo(TensorMask tensors) {
+    local.restrictTo(tensors);
   }
 
   @Override

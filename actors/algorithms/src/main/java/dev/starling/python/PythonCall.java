@@ -47,7 +47,7 @@ public record PythonCall(
   public String text() {
     String subject =
         switch (method) {
-          case "train" -> "a training batch";
+          case "train", "queue" -> "a training batch";
           case "predict" -> "an evaluation batch";
           case "build", "describe" -> "the import of the code";
           case "open_dataset" -> "the opening of the data set";

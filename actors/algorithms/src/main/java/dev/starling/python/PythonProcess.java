@@ -127,11 +127,16 @@ final class PythonProcess {
    * @throws IOException if the process has ended
    */
   byte[] call(String method, byte[] argument) throws IOException {
+    post(method, argument);
+    return receive();
+  }
+
+  /** Begins a call. The replies come in the order of the calls. */
+  void post(String method, byte[] argument) throws IOException {
     if (!isOpen) {
       open();
     }
     send(method, argument);
-    return receive();
   }
 
   private void open() throws IOException {
@@ -151,7 +156,7 @@ final class PythonProcess {
     requests.flush();
   }
 
-  private byte[] receive() throws IOException {
+  byte[] receive() throws IOException {
     boolean hasFailed = replies.readBoolean();
     byte[] result = new byte[replies.readInt()];
     replies.readFully(result);

@@ -2,6 +2,7 @@ package dev.starling.python;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.starling.params.Device;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -65,6 +66,9 @@ public final class PythonWorker implements AutoCloseable {
   private State state = State.LIVE;
   private int deaths;
   private long replacedNs;
+
+  /** The calls of a {@link #link} whose results have not been read. */
+  private int unanswered;
 
   /** The time per row of the latest batch. */
   private long latestRowNs;
@@ -134,21 +138,74 @@ public final class PythonWorker implements AutoCloseable {
 
   private byte[] call(
       String method, byte[] argument, int rows, Function<byte[], Optional<byte[]>> answers) {
+    return watched(
+        method,
+        called.add(method),
+        rows,
+        () -> {
+          byte[] result = process.call(method, argument);
+          for (var next = answers.apply(result); next.isPresent(); next = answers.apply(result)) {
+            result = process.call("answer", next.get());
+          }
+          return result;
+        });
+  }
+
+  /**
+   * Returns a link that calls a method without waiting for each result. No other call may be made
+   * while a result is outstanding. Once the process has ended, the link fails at once.
+   */
+  public Device.Link link(String method) {
+    return new Device.Link() {
+      @Override
+      public void post(byte[] request) {
+        requireLive();
+        unanswered++;
+        watched(
+            method,
+            false,
+            0,
+            () -> {
+              process.post(method, request);
+              return null;
+            });
+      }
+
+      @Override
+      public byte[] receive() {
+        requireLive();
+        watch.requireOpen();
+        unanswered--;
+        // Nothing tells the first batch from the operations before it.
+        return watched(method, true, 0, process::receive);
+      }
+    };
+  }
+
+  private void requireLive() {
+    if (state != State.LIVE) {
+      throw new PythonException(
+          "the Python worker that held the learners' vectors has ended", null);
+    }
+  }
+
+  private interface Exchange {
+    byte[] run() throws IOException;
+  }
+
+  private byte[] watched(String method, boolean isFirst, int rows, Exchange exchange) {
     if (state == State.CLOSED) {
       throw new IllegalStateException("the Python session is closed");
     }
     process = process.orNewIfBroken();
     long expectedNs = slowestNs.getOrDefault(method, rows * latestRowNs);
-    Pending call = new Pending(method, process, watch.nowNs(), called.add(method), expectedNs);
+    Pending call = new Pending(method, process, watch.nowNs(), isFirst, expectedNs);
     pending.set(call);
     byte[] result;
     try {
       // Not earlier: a watch that closes now must either see the call or refuse it.
       watch.requireOpen();
-      result = process.call(method, argument);
-      for (var answer = answers.apply(result); answer.isPresent(); answer = answers.apply(result)) {
-        result = process.call("answer", answer.get());
-      }
+      result = exchange.run();
     } catch (IOException broken) {
       end(call);
       state = State.DEAD;
@@ -300,7 +357,7 @@ public final class PythonWorker implements AutoCloseable {
   /** Ends the session, and keeps a healthy process for the next. Idempotent. */
   @Override
   public void close() {
-    if (state == State.LIVE && !watch.hasFailed()) {
+    if (state == State.LIVE && !watch.hasFailed() && unanswered == 0) {
       process.release();
     } else if (state != State.CLOSED) {
       process.end();

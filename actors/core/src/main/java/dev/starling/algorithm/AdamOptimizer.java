@@ -2,12 +2,11 @@ package dev.starling.algorithm;
 
 import dev.starling.params.AdamKernel;
 import dev.starling.params.Kernels;
-import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
-import java.util.List;
+import dev.starling.params.TensorMask;
 
 /**
  * Adam (Kingma and Ba, ICLR 2015, algorithm 1) with decoupled weight decay d (AdamW; Loshchilov and
@@ -40,7 +39,7 @@ public final class AdamOptimizer implements Optimizer {
   private final ParameterVector mean;
   private final ParameterVector square;
   private final MomentFlush flush = new MomentFlush();
-  private List<LayerRange> skipped = List.of();
+  private TensorMask trained = TensorMask.ALL;
 
   /**
    * β₁ᵗ and β₂ᵗ, for bias correction: the remaining weight of the zero initialization of m and v.
@@ -65,12 +64,12 @@ public final class AdamOptimizer implements Optimizer {
   public void step(ParameterVector theta, ParameterVector along, double size) {
     zerosInMean *= meanDecay;
     zerosInSquare *= SQUARE_DECAY;
-    if (skipped.isEmpty()) {
+    if (trained.equals(TensorMask.ALL)) {
       step(theta, along, mean, square, size);
     } else {
-      for (LayerRange range : LayerRange.complement(skipped, theta.length())) {
-        step(range.of(theta), range.of(along), range.of(mean), range.of(square), size);
-      }
+      trained.forEach(
+          theta.length(),
+          range -> step(range.of(theta), range.of(along), range.of(mean), range.of(square), size));
     }
     if (flush.countStep()) {
       MomentFlush.flushMean(mean, theta);
@@ -115,7 +114,7 @@ public final class AdamOptimizer implements Optimizer {
    */
   public boolean mixSecondMoment(int offset, ParameterView received, double weight) {
     float factor = (float) (secondMomentWeight() / weight);
-    for (int i = 0; i < received.length(); i++) {
+    for (int i = 0, count = received.isGuarded() ? 0 : received.length(); i < count; i++) {
       float value = received.get(i);
       if (!(value >= 0 && value * factor <= Float.MAX_VALUE)) {
         return false;
@@ -127,8 +126,8 @@ public final class AdamOptimizer implements Optimizer {
   }
 
   @Override
-  public void skip(List<LayerRange> tensors) {
-    skipped = tensors;
+  public void restrictTo(TensorMask tensors) {
+    trained = tensors;
   }
 
   @Override

@@ -1,7 +1,9 @@
 package dev.starling.algorithm;
 
 import dev.starling.params.AnchorKernels;
+import dev.starling.params.DeferredNorm;
 import dev.starling.params.Kernels;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.params.StateReader;
@@ -96,7 +98,7 @@ public final class Anchor implements Averaging {
   private final ParameterVector anchor;
   private final ParameterVector pending;
   private final ParameterVector point;
-  private final int[] statistics;
+  private final LayerRange[] statistics;
   private final Consumer<ParameterVector> giveBack;
 
   /** See {@link #allowLag}. */
@@ -122,13 +124,18 @@ public final class Anchor implements Averaging {
   /** ν of the step in progress. */
   private float stepWeight;
 
-  /** The drift before the step in progress; negative if that step is not measured. */
-  private double stepDrift = -1;
+  /** The drift before the latest measured step, and that step's length. */
+  private final DeferredNorm drift = new DeferredNorm();
+
+  private final DeferredNorm stepLength = new DeferredNorm();
+
+  /** Whether the {@link DriftLimit} has yet to see the two norms. */
+  private boolean isMeasured;
 
   /**
    * @param learners n
    * @param momentum the optimizer's β, or β₁
-   * @param statistics indices of running statistics, for which x is y; not copied
+   * @param statistics indices of running statistics, for which x is y
    * @param point scratch memory for x, as long as the model; borrowed, and used only between {@link
    *     #beginStep} and {@link #endStep}, so the learners of a thread can share it
    * @param giveBack called once with {@code point} when this object is closed
@@ -151,7 +158,7 @@ public final class Anchor implements Averaging {
     localWeight =
         (float) Math.max(settings.getDouble(LOCAL_WEIGHT), Math.max(1.0 / learners, momentum));
     this.point = point;
-    this.statistics = statistics;
+    this.statistics = LayerRange.covering(statistics).toArray(LayerRange[]::new);
     anchor = ParameterVector.allocate(point.length());
     pending = ParameterVector.allocate(point.length());
   }
@@ -170,6 +177,7 @@ public final class Anchor implements Averaging {
   @Override
   public void resetTo(ParameterVector y) {
     anchor.copyFrom(y);
+    isMeasured = false;
     limit.reset();
     discardPending();
   }
@@ -237,6 +245,7 @@ public final class Anchor implements Averaging {
 
   @Override
   public double beginUpdate(double objectiveScale, double meanUpdates, double progress) {
+    observeStep();
     limit.observeScale(objectiveScale);
     return warmupFactor(meanUpdates, progress);
   }
@@ -249,10 +258,11 @@ public final class Anchor implements Averaging {
 
   @Override
   public ParameterVector beginStep(ParameterVector y) {
-    stepDrift = -1;
-    if (limit.countStep()) {
+    observeStep();
+    isMeasured = limit.countStep();
+    if (isMeasured) {
       AnchorKernels.drift(y, anchor, pending, point, localWeight);
-      stepDrift = pointLength();
+      measurePoint(drift);
     }
     double excess = limit.excess();
     stepWeight = (float) (localWeight + excess * (1 - localWeight));
@@ -260,9 +270,10 @@ public final class Anchor implements Averaging {
     AnchorKernels.beginStep(y, anchor, pending, point, stepWeight, (float) excess);
     // A moving average that is updated at the lagging anchor overshoots, and a variance could turn
     // negative.
-    for (int index : statistics) {
-      pending.set(index, pending.get(index) - point.get(index) + y.get(index));
-      point.set(index, y.get(index));
+    for (LayerRange range : statistics) {
+      Kernels.axpy(-1, point, pending, range);
+      Kernels.axpy(1, y, pending, range);
+      Kernels.copy(y, point, range);
     }
     return point;
   }
@@ -274,10 +285,9 @@ public final class Anchor implements Averaging {
    */
   @Override
   public void endStep(ParameterVector y, boolean endsUpdate) {
-    boolean isMeasured = stepDrift >= 0;
     if (isMeasured) {
       AnchorKernels.collectStep(y, anchor, pending, point, stepWeight);
-      limit.observe(stepDrift, pointLength());
+      measurePoint(stepLength);
     }
     pendingSteps++;
     release(y, isMeasured ? null : point, endsUpdate);
@@ -381,6 +391,7 @@ public final class Anchor implements Averaging {
 
   @Override
   public void save(StateWriter out) {
+    observeStep();
     out.putDouble(HAS_DRIFT_LIMIT);
     limit.save(out);
     out.putDouble(receiptsPerUpdate);
@@ -416,12 +427,20 @@ public final class Anchor implements Averaging {
     }
   }
 
-  /** Returns the Euclidean norm of the scratch vector, without the running statistics. */
-  private double pointLength() {
-    for (int index : statistics) {
-      point.set(index, 0);
+  /** Takes the Euclidean norm of the scratch vector, without the running statistics. */
+  private void measurePoint(DeferredNorm norm) {
+    for (LayerRange range : statistics) {
+      Kernels.clear(point, range.offset(), range.length());
     }
-    return AnchorKernels.norm(point);
+    norm.measure(point);
+  }
+
+  /** Passes on the latest measurement. Only the next step needs it, so a device gets that long. */
+  private void observeStep() {
+    if (isMeasured) {
+      isMeasured = false;
+      limit.observe(drift.value(), stepLength.value());
+    }
   }
 
   /** Returns a. */

@@ -1,6 +1,7 @@
 package dev.starling.algorithm;
 
 import dev.starling.params.Kernels;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import org.agrona.CloseHelper;
@@ -43,7 +44,7 @@ public final class DriftCorrection implements AutoCloseable {
   private static final double MIN_RATE_SHARE = 0.05;
 
   private final int parameters;
-  private final int[] statistics;
+  private final LayerRange[] statistics;
   private final double minLearningRate;
 
   /** Null until the first move. */
@@ -52,12 +53,11 @@ public final class DriftCorrection implements AutoCloseable {
   private boolean isZero = true;
 
   /**
-   * @param statistics indices of running statistics, which have no gradient and get no correction;
-   *     not copied
+   * @param statistics indices of running statistics, which have no gradient and get no correction
    */
   public DriftCorrection(int parameters, int[] statistics, double initialLearningRate) {
     this.parameters = parameters;
-    this.statistics = statistics;
+    this.statistics = LayerRange.covering(statistics).toArray(LayerRange[]::new);
     minLearningRate = MIN_RATE_SHARE * initialLearningRate;
   }
 
@@ -90,8 +90,8 @@ public final class DriftCorrection implements AutoCloseable {
     Kernels.scale((float) (1 - DECAY * rate / moveRate), correction, offset, move.length());
     float gain = (float) (GAIN * scale * rate / Math.max(minLearningRate, learningRate));
     Kernels.axpy(gain, move, correction, offset);
-    for (int index : statistics) {
-      correction.set(index, 0);
+    for (LayerRange range : statistics) {
+      Kernels.clear(correction, range.offset(), range.length());
     }
   }
 

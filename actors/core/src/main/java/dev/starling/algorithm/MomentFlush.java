@@ -6,7 +6,7 @@ import dev.starling.params.ParameterVector;
  * Sets an optimizer's moving averages to zero before they decay to subnormal numbers. The gradient
  * of a dead ReLU unit or a rare feature is zero, and rounding keeps its average subnormal for ever.
  * Intel processors multiply such numbers slowly, and Java cannot switch on their flush-to-zero
- * mode.
+ * mode. A GPU has no such cost, so vectors on a device are left alone.
  *
  * <p>Only values far too small to change a parameter are flushed. The time of a flush therefore
  * does not affect the model, and is not part of a checkpoint. Used by one thread.
@@ -31,6 +31,9 @@ final class MomentFlush {
 
   /** Zeroes the entries of a velocity or first moment that are negligible beside those of θ. */
   static void flushMean(ParameterVector mean, ParameterVector theta) {
+    if (mean.isOnDevice()) {
+      return;
+    }
     for (int i = 0; i < mean.length(); i++) {
       if (Math.abs(mean.get(i)) < NEGLIGIBLE_SHARE * Math.abs(theta.get(i))) {
         mean.set(i, 0);
@@ -40,6 +43,9 @@ final class MomentFlush {
 
   /** Zeroes the negligible entries of Adam's second moment. */
   static void flushSquare(ParameterVector square) {
+    if (square.isOnDevice()) {
+      return;
+    }
     for (int i = 0; i < square.length(); i++) {
       if (square.get(i) < NEGLIGIBLE_SQUARE) {
         square.set(i, 0);

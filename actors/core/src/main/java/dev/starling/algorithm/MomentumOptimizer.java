@@ -1,11 +1,10 @@
 package dev.starling.algorithm;
 
 import dev.starling.params.Kernels;
-import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
-import java.util.List;
+import dev.starling.params.TensorMask;
 
 /**
  * Stochastic gradient descent with heavy-ball momentum β and coupled weight decay d:
@@ -21,7 +20,7 @@ public final class MomentumOptimizer implements Optimizer {
   private final float weightDecay;
   private final ParameterVector velocity;
   private final MomentFlush flush = new MomentFlush();
-  private List<LayerRange> skipped = List.of();
+  private TensorMask trained = TensorMask.ALL;
 
   /**
    * @param momentum β, in (0, 1)
@@ -34,12 +33,12 @@ public final class MomentumOptimizer implements Optimizer {
 
   @Override
   public void step(ParameterVector theta, ParameterVector along, double size) {
-    if (skipped.isEmpty()) {
+    if (trained.equals(TensorMask.ALL)) {
       step(theta, along, velocity, size);
     } else {
-      for (LayerRange range : LayerRange.complement(skipped, theta.length())) {
-        step(range.of(theta), range.of(along), range.of(velocity), size);
-      }
+      trained.forEach(
+          theta.length(),
+          range -> step(range.of(theta), range.of(along), range.of(velocity), size));
     }
     if (flush.countStep()) {
       MomentFlush.flushMean(velocity, theta);
@@ -47,8 +46,7 @@ public final class MomentumOptimizer implements Optimizer {
   }
 
   private void step(ParameterVector theta, ParameterVector g, ParameterVector v, double size) {
-    Kernels.scale(momentum, v);
-    Kernels.axpy(1, g, v);
+    Kernels.axpby(1, g, momentum, v);
     if (weightDecay > 0) {
       Kernels.axpy(weightDecay, theta, v);
     }
@@ -56,8 +54,8 @@ public final class MomentumOptimizer implements Optimizer {
   }
 
   @Override
-  public void skip(List<LayerRange> tensors) {
-    skipped = tensors;
+  public void restrictTo(TensorMask tensors) {
+    trained = tensors;
   }
 
   @Override

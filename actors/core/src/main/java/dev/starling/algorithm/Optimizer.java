@@ -1,10 +1,9 @@
 package dev.starling.algorithm;
 
-import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
-import java.util.List;
+import dev.starling.params.TensorMask;
 
 /**
  * An update rule together with its state, such as momentum. State vectors, if any, are as long as
@@ -34,12 +33,10 @@ public interface Optimizer extends AutoCloseable {
   default void scaleDecay(double factor) {}
 
   /**
-   * Names the tensors that have no gradient, until the next call. As in {@code torch.optim}, a step
-   * leaves their state as it is. The caller restores their values.
-   *
-   * @param tensors ascending
+   * Names the tensors that have a gradient, until the next call. As in {@code torch.optim}, a step
+   * leaves the state of the others as it is. The caller restores their values.
    */
-  default void skip(List<LayerRange> tensors) {}
+  default void restrictTo(TensorMask tensors) {}
 
   /** Returns whether the learner skips its steps in the current update, which still counts. */
   default boolean isIdle() {

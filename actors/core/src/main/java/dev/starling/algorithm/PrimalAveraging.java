@@ -1,6 +1,8 @@
 package dev.starling.algorithm;
 
 import dev.starling.params.AnchorKernels;
+import dev.starling.params.Kernels;
+import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
@@ -67,8 +69,7 @@ public final class PrimalAveraging implements Averaging {
 
   private final double minHorizonSteps;
   private final double rateFactor;
-  private final int[] statistics;
-  private final float[] statisticValues;
+  private final LayerRange[] statistics;
 
   /** z. */
   private final ParameterVector average;
@@ -96,15 +97,14 @@ public final class PrimalAveraging implements Averaging {
 
   /**
    * @param momentum the optimizer's β, or β₁
-   * @param statistics indices of running statistics, which get neither gain nor lag; not copied
+   * @param statistics indices of running statistics, which get neither gain nor lag
    */
   public PrimalAveraging(
       AlgorithmSettings settings, int parameters, double momentum, int[] statistics) {
     minHorizonSteps = Math.max(settings.getDouble(HORIZON), MOMENTUM_LAGS / (1 - momentum));
     horizonSteps = minHorizonSteps;
     rateFactor = (1 + momentum) / 2;
-    this.statistics = statistics;
-    statisticValues = new float[statistics.length];
+    this.statistics = LayerRange.covering(statistics).toArray(LayerRange[]::new);
     average = ParameterVector.allocate(parameters);
     point = ParameterVector.allocate(parameters);
     start = ParameterVector.allocate(parameters);
@@ -205,17 +205,11 @@ public final class PrimalAveraging implements Averaging {
     pendingSteps = 0;
     ageSteps += elapsedSteps;
     gain = Math.min(learners, Math.sqrt(1 + GAIN_GROWTH * rateShare * ageSteps / horizonSteps));
-    for (int i = 0; i < statistics.length; i++) {
-      statisticValues[i] = mergedStatistic(y, statistics[i]);
+    for (LayerRange range : statistics) {
+      mergeStatistics(y, range);
     }
     float rate = (float) Math.min(1, elapsedSteps / lagSteps());
     AnchorKernels.endBlock(y, average, point, start, blockGain, rate, (float) localWeight());
-    for (int i = 0; i < statistics.length; i++) {
-      y.set(statistics[i], statisticValues[i]);
-      average.set(statistics[i], statisticValues[i]);
-      point.set(statistics[i], statisticValues[i]);
-      start.set(statistics[i], statisticValues[i]);
-    }
   }
 
   @Override
@@ -266,13 +260,17 @@ public final class PrimalAveraging implements Averaging {
   }
 
   /**
-   * Returns a running statistic that the block's batches have changed in x, and mixing in y. Adding
-   * both changes could make a variance negative, so the result stays between the two values.
+   * Merges running statistics that the block's batches have changed in x, and mixing in y. Adding
+   * both changes could make a variance negative, so the result stays between the two values. All
+   * four vectors get it, so that the end of the block leaves it as it is.
    */
-  private float mergedStatistic(ParameterVector y, int index) {
-    float own = point.get(index);
-    float mixed = y.get(index);
-    float sum = own + (mixed - start.get(index));
-    return Math.max(Math.min(own, mixed), Math.min(Math.max(own, mixed), sum));
+  private void mergeStatistics(ParameterVector y, LayerRange range) {
+    Kernels.scale(-1, start, range.offset(), range.length());
+    Kernels.axpy(1, y, start, range);
+    Kernels.axpy(1, point, start, range);
+    Kernels.clamp(start, point, y, range);
+    Kernels.copy(start, y, range);
+    Kernels.copy(start, average, range);
+    Kernels.copy(start, point, range);
   }
 }

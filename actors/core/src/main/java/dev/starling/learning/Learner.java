@@ -270,11 +270,16 @@ public final class Learner implements LearnerView, AutoCloseable {
     check.forget();
     double loss = updates.step(theta, nowNs, effects);
     protocol.onStepped(nowNs, effects);
-    if (!check.isSane(loss)) {
-      quarantine("the loss of a mini-batch is " + loss, nowNs, effects);
-    } else if (updates.isUpdateComplete()) {
+    boolean endsUpdate = check.isSane(loss) && updates.isUpdateComplete();
+    if (endsUpdate) {
       updates.countUpdate(nowNs, effects);
       rates.onOwnUpdate(nowNs);
+      // A device reports each loss at the next step, which the last has none of.
+      loss = updates.isFinished() ? updates.awaitLoss(effects) : loss;
+    }
+    if (!check.isSane(loss)) {
+      quarantine("the loss of a mini-batch is " + loss, nowNs, effects);
+    } else if (endsUpdate) {
       endUpdate(nowNs, effects);
     }
   }

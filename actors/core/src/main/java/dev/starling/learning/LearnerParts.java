@@ -195,6 +195,8 @@ record LearnerParts(
     protocol.save(out);
     counters.save(out);
     averaging.save(out);
+    // Lost values must not replace an earlier checkpoint.
+    theta.requireIntact();
   }
 
   /**

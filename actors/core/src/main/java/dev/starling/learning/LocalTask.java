@@ -7,11 +7,13 @@ import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import dev.starling.params.TensorMask;
 import dev.starling.params.TensorSpans;
 import dev.starling.random.RandomStream;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /**
  * A learner's local objective: its data partition and the loss on it. The task owns the gradient's
@@ -43,9 +45,20 @@ public interface LocalTask {
    * Draws the next mini-batch, sampled with {@code order}, and computes the mean loss at θ and its
    * gradient.
    *
-   * @return the mean loss, which may be infinite or NaN when θ has diverged
+   * @return the mean loss, which may be infinite or NaN when θ has diverged. A task that queues its
+   *     batches on a device returns that of the batch before; see {@link #hasLoss}.
    */
   double nextBatch(ParameterVector theta, RandomStream order);
+
+  /** Returns false if the last batch has returned 0, because it was queued and follows no other. */
+  default boolean hasLoss() {
+    return true;
+  }
+
+  /** Waits for the loss of the last batch if that was queued; empty by default. */
+  default OptionalDouble awaitLoss() {
+    return OptionalDouble.empty();
+  }
 
   /**
    * Announces the step that {@link #nextBatch} begins; does nothing by default.
@@ -54,6 +67,9 @@ public interface LocalTask {
    * @param decouplesDecay whether a model's own weight decay must stay out of the gradient
    */
   default void beforeStep(long step, boolean decouplesDecay) {}
+
+  /** Announces the learning rate of that step, by which a device tells if it would diverge. */
+  default void expectRate(double rate) {}
 
   /**
    * Returns the indices in θ of moving averages that each batch updates without a gradient, such as
@@ -73,9 +89,9 @@ public interface LocalTask {
     return 1;
   }
 
-  /** Returns the tensors that the last batch gave no gradient, ascending; none by default. */
-  default List<LayerRange> withoutGradient() {
-    return List.of();
+  /** Returns the tensors that the last batch gave a gradient; all by default. */
+  default TensorMask withGradient() {
+    return TensorMask.ALL;
   }
 
   /** Completes the optimizer's step on θ; does nothing by default. */
@@ -137,6 +153,9 @@ public interface LocalTask {
 
   /** Reads what {@link #save} has written. */
   default void restore(StateReader in) {}
+
+  /** Frees the copy of the local parameters, when the learner ends. No-op by default. */
+  default void onClosed() {}
 
   /** Whether {@link #putBackOwn} may ever change θ. */
   default boolean hasOwnParameters() {

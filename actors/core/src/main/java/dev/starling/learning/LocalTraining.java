@@ -117,13 +117,14 @@ final class LocalTraining implements AutoCloseable {
     }
     task.beforeStep(step, decouplesDecay);
     ParameterVector point = averaging.beginStep(theta);
+    double rate = stepSize * averaging.stepFactor();
+    task.expectRate(rate);
     double loss = task.nextBatch(point, order);
     lastLoss = loss;
     if (guard.isSane(loss)) {
       optimizer.observe(loss);
       optimizer.scaleDecay(task.decayFactor());
-      optimizer.skip(task.withoutGradient());
-      double rate = stepSize * averaging.stepFactor();
+      optimizer.restrictTo(task.withGradient());
       optimizer.step(point, task.gradient(), rate);
       task.afterStep(point, rate);
       if (!averaging.hasBlocks()) {
@@ -229,5 +230,6 @@ final class LocalTraining implements AutoCloseable {
   public void close() {
     optimizer.close();
     correction.close();
+    task.onClosed();
   }
 }

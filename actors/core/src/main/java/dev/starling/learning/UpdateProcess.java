@@ -22,6 +22,7 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
+import java.util.OptionalDouble;
 
 /**
  * Runs a learner's updates, at the times that its {@link UpdateTimer} sets. An update is τ
@@ -230,12 +231,21 @@ final class UpdateProcess implements AutoCloseable {
       if (averaging.countStep()) {
         endBlock(theta, nowNs);
       }
-      effects.record(LearnerEffects.Measure.BATCH_LOSS, loss);
+      if (training.task().hasLoss()) {
+        effects.record(LearnerEffects.Measure.BATCH_LOSS, loss);
+      }
     }
     if (guard.isSane(loss) && !isUpdateComplete()) {
       timer.wake(nowNs, effects);
     }
     return loss;
+  }
+
+  /** Waits for the loss of the last batch, if it was queued on a device; otherwise returns 0. */
+  double awaitLoss(LearnerEffects effects) {
+    OptionalDouble loss = training.task().awaitLoss();
+    loss.ifPresent(value -> effects.record(LearnerEffects.Measure.BATCH_LOSS, value));
+    return loss.orElse(0);
   }
 
   /** The steps still count, because exchanges measure a learner's progress by them. */

@@ -57,6 +57,23 @@ public final class AdamKernel {
       float rootFactor,
       float epsilon) {
     int length = thetaVector.length();
+    if (Arithmetic.of(thetaVector, gradientVector, meanVector, squareVector) instanceof Device on) {
+      on.adam(
+          length,
+          on.target(thetaVector, 0, length),
+          on.source(gradientVector, 0, length),
+          on.target(meanVector, 0, length),
+          on.target(squareVector, 0, length),
+          meanDecay,
+          newInMean,
+          squareDecay,
+          newInSquare,
+          keep,
+          size,
+          rootFactor,
+          epsilon);
+      return;
+    }
     for (int from = 0; from < length; from += BLOCK) {
       int count = Math.min(BLOCK, length - from);
       gradientVector.copyTo(from, gradient, 0, count);

@@ -1,10 +1,5 @@
 package dev.starling.params;
 
-import static org.bytedeco.openblas.global.openblas_nolapack.cblas_saxpy;
-import static org.bytedeco.openblas.global.openblas_nolapack.cblas_sdot;
-
-import org.agrona.UnsafeApi;
-
 /**
  * The fused passes of anchored gossip over the pushed model y, the anchor z and the pending steps
  * p, and the one pass of primal gossip. Each pass works in blocks that stay in the CPU cache, so it
@@ -36,14 +31,15 @@ public final class AnchorKernels {
       float w,
       float a,
       float q) {
-    for (int from = 0; from < received.length(); from += BLOCK) {
-      int count = Math.min(BLOCK, received.length() - from);
-      FloatCursor slice = received.cursorAt(from);
-      FloatCursor pushed = y.cursorAt(offset + from, count);
-      blend(count, a, slice, z.cursorAt(offset + from, count));
-      blend(count, w, slice, pushed);
+    Arithmetic on = Arithmetic.of(y, z, p, p);
+    for (int from = 0, count; from < received.length(); from += count) {
+      count = Math.min(on.blockLength(BLOCK), received.length() - from);
+      FloatCursor slice = on.source(received, from, count);
+      FloatCursor pushed = on.target(y, offset + from, count);
+      on.blend(count, a, slice, on.target(z, offset + from, count));
+      on.blend(count, w, slice, pushed);
       if (q > 0) {
-        release(count, q, p.cursorAt(offset + from, count), pushed);
+        release(on, count, q, on.target(p, offset + from, count), pushed);
       }
     }
   }
@@ -64,16 +60,17 @@ public final class AnchorKernels {
       float a,
       float s,
       float q) {
-    for (int from = 0; from < move.length(); from += BLOCK) {
-      int count = Math.min(BLOCK, move.length() - from);
-      FloatCursor slice = move.cursorAt(from);
-      FloatCursor pushed = y.cursorAt(offset + from, count);
-      FloatCursor anchor = z.cursorAt(offset + from, count);
-      blend(count, a * s, pushed, anchor);
-      cblas_saxpy(count, 2 * a, slice, 1, anchor, 1);
-      cblas_saxpy(count, 1, slice, 1, pushed, 1);
+    Arithmetic on = Arithmetic.of(y, z, p, p);
+    for (int from = 0, count; from < move.length(); from += count) {
+      count = Math.min(on.blockLength(BLOCK), move.length() - from);
+      FloatCursor slice = on.source(move, from, count);
+      FloatCursor pushed = on.target(y, offset + from, count);
+      FloatCursor anchor = on.target(z, offset + from, count);
+      on.blend(count, a * s, pushed, anchor);
+      on.axpy(count, 2 * a, slice, anchor);
+      on.axpy(count, 1, slice, pushed);
       if (q > 0) {
-        release(count, q, p.cursorAt(offset + from, count), pushed);
+        release(on, count, q, on.target(p, offset + from, count), pushed);
       }
     }
   }
@@ -94,15 +91,16 @@ public final class AnchorKernels {
       float nu,
       float q) {
     int length = x.length();
-    for (int from = 0; from < length; from += BLOCK) {
-      int count = Math.min(BLOCK, length - from);
+    Arithmetic on = Arithmetic.of(y, z, p, x);
+    for (int from = 0, count; from < length; from += count) {
+      count = Math.min(on.blockLength(BLOCK), length - from);
       if (q > 0) {
-        release(count, q, p.cursorAt(from, count), y.cursorAt(from, count));
+        release(on, count, q, on.target(p, from, count), on.target(y, from, count));
       }
-      FloatCursor point = x.cursorAt(from, count);
-      copy(count, z.cursorAt(from, count), point);
-      blend(count, nu, y.cursorAt(from, count), point);
-      cblas_saxpy(count, 1, point, 1, p.cursorAt(from, count), 1);
+      FloatCursor point = on.target(x, from, count);
+      on.copy(count, on.target(z, from, count), point);
+      on.blend(count, nu, on.target(y, from, count), point);
+      on.axpy(count, 1, point, on.target(p, from, count));
     }
   }
 
@@ -110,12 +108,13 @@ public final class AnchorKernels {
   public static void drift(
       ParameterVector y, ParameterVector z, ParameterVector p, ParameterVector x, float nu) {
     int length = x.length();
-    for (int from = 0; from < length; from += BLOCK) {
-      int count = Math.min(BLOCK, length - from);
-      FloatCursor drift = x.cursorAt(from, count);
-      copy(count, p.cursorAt(from, count), drift);
-      cblas_saxpy(count, nu - 1, y.cursorAt(from, count), 1, drift, 1);
-      cblas_saxpy(count, 1 - nu, z.cursorAt(from, count), 1, drift, 1);
+    Arithmetic on = Arithmetic.of(y, z, p, x);
+    for (int from = 0, count; from < length; from += count) {
+      count = Math.min(on.blockLength(BLOCK), length - from);
+      FloatCursor drift = on.target(x, from, count);
+      on.copy(count, on.target(p, from, count), drift);
+      on.axpy(count, nu - 1, on.target(y, from, count), drift);
+      on.axpy(count, 1 - nu, on.target(z, from, count), drift);
     }
   }
 
@@ -126,12 +125,13 @@ public final class AnchorKernels {
   public static void collectStep(
       ParameterVector y, ParameterVector z, ParameterVector p, ParameterVector x, float nu) {
     int length = x.length();
-    for (int from = 0; from < length; from += BLOCK) {
-      int count = Math.min(BLOCK, length - from);
-      FloatCursor point = x.cursorAt(from, count);
-      cblas_saxpy(count, -1, point, 1, p.cursorAt(from, count), 1);
-      cblas_saxpy(count, nu - 1, z.cursorAt(from, count), 1, point, 1);
-      cblas_saxpy(count, -nu, y.cursorAt(from, count), 1, point, 1);
+    Arithmetic on = Arithmetic.of(y, z, p, x);
+    for (int from = 0, count; from < length; from += count) {
+      count = Math.min(on.blockLength(BLOCK), length - from);
+      FloatCursor point = on.target(x, from, count);
+      on.axpy(count, -1, point, on.target(p, from, count));
+      on.axpy(count, nu - 1, on.target(z, from, count), point);
+      on.axpy(count, -nu, on.target(y, from, count), point);
     }
   }
 
@@ -149,16 +149,17 @@ public final class AnchorKernels {
       float q,
       float b) {
     int length = y.length();
-    for (int from = 0; from < length; from += BLOCK) {
-      int count = Math.min(BLOCK, length - from);
-      FloatCursor pending = p.cursorAt(from, count);
-      FloatCursor pushed = y.cursorAt(from, count);
+    Arithmetic on = Arithmetic.of(y, z, p, x == null ? p : x);
+    for (int from = 0, count; from < length; from += count) {
+      count = Math.min(on.blockLength(BLOCK), length - from);
+      FloatCursor pending = on.target(p, from, count);
+      FloatCursor pushed = on.target(y, from, count);
       if (x != null) {
-        cblas_saxpy(count, -1, x.cursorAt(from, count), 1, pending, 1);
+        on.axpy(count, -1, on.target(x, from, count), pending);
       }
-      release(count, q, pending, pushed);
+      release(on, count, q, pending, pushed);
       if (b > 0) {
-        blend(count, b, pushed, z.cursorAt(from, count));
+        on.blend(count, b, pushed, on.target(z, from, count));
       }
     }
   }
@@ -177,46 +178,28 @@ public final class AnchorKernels {
       float a,
       float nu) {
     int length = y.length();
-    for (int from = 0; from < length; from += BLOCK) {
-      int count = Math.min(BLOCK, length - from);
-      FloatCursor pushed = y.cursorAt(from, count);
-      FloatCursor average = z.cursorAt(from, count);
-      FloatCursor point = x.cursorAt(from, count);
-      FloatCursor start = x0.cursorAt(from, count);
-      cblas_saxpy(count, -1, start, 1, point, 1);
-      cblas_saxpy(count, gain, point, 1, pushed, 1);
+    Arithmetic on = Arithmetic.of(y, z, x, x0);
+    for (int from = 0, count; from < length; from += count) {
+      count = Math.min(on.blockLength(BLOCK), length - from);
+      FloatCursor pushed = on.target(y, from, count);
+      FloatCursor average = on.target(z, from, count);
+      FloatCursor point = on.target(x, from, count);
+      FloatCursor start = on.target(x0, from, count);
+      on.axpy(count, -1, start, point);
+      on.axpy(count, gain, point, pushed);
       // Working on y − z leaves a parameter that is never trained exactly as it is.
-      copy(count, pushed, start);
-      cblas_saxpy(count, -1, average, 1, start, 1);
-      cblas_saxpy(count, a, start, 1, average, 1);
-      copy(count, average, point);
-      cblas_saxpy(count, nu * (1 - a), start, 1, point, 1);
-      copy(count, point, start);
+      on.copy(count, pushed, start);
+      on.axpy(count, -1, average, start);
+      on.axpy(count, a, start, average);
+      on.copy(count, average, point);
+      on.axpy(count, nu * (1 - a), start, point);
+      on.copy(count, point, start);
     }
   }
 
-  /**
-   * Returns the Euclidean norm in float arithmetic, which may overflow to infinity. {@link
-   * Kernels#norm} avoids that, at the cost of a slower kernel.
-   */
-  public static double norm(ParameterVector x) {
-    FloatCursor values = x.cursorAt(0, x.length());
-    return Math.sqrt(cblas_sdot(x.length(), values, 1, values, 1));
-  }
-
-  /** Faster than {@code scopy}, which on x86-64 uses only SSE. */
-  private static void copy(int count, FloatCursor source, FloatCursor target) {
-    UnsafeApi.copyMemory(source.address(), target.address(), (long) count * Float.BYTES);
-  }
-
-  /** target ← (1−weight)·target + weight·source. */
-  private static void blend(int count, float weight, FloatCursor source, FloatCursor target) {
-    Kernels.scale(count, 1 - weight, target);
-    cblas_saxpy(count, weight, source, 1, target, 1);
-  }
-
-  private static void release(int count, float q, FloatCursor pending, FloatCursor pushed) {
-    cblas_saxpy(count, -q, pending, 1, pushed, 1);
-    Kernels.scale(count, 1 - q, pending);
+  private static void release(
+      Arithmetic on, int count, float q, FloatCursor pending, FloatCursor pushed) {
+    on.axpy(count, -q, pending, pushed);
+    on.scale(count, 1 - q, pending);
   }
 }

@@ -10,12 +10,12 @@ import static org.bytedeco.openblas.global.openblas_nolapack.cblas_sdot;
 import static org.bytedeco.openblas.global.openblas_nolapack.cblas_sgemm;
 import static org.bytedeco.openblas.global.openblas_nolapack.cblas_sgemv;
 import static org.bytedeco.openblas.global.openblas_nolapack.cblas_snrm2;
-import static org.bytedeco.openblas.global.openblas_nolapack.cblas_sscal;
 
 import org.agrona.UnsafeApi;
 
 /**
  * Vector and matrix arithmetic on parameters: BLAS on off-heap memory, with no allocation per call.
+ * The element-wise operations on a vector that is on a {@link Device} are queued there.
  *
  * <p>BLAS runs only on the calling thread ({@code blas_set_num_threads(1)}). Parallelism comes from
  * lanes (worker threads), and extra BLAS threads would only compete with them for cores.
@@ -45,24 +45,25 @@ public final class Kernels {
    * @param weight w in [0, 1]
    */
   public static void mix(ParameterVector theta, int offset, ParameterView received, float weight) {
-    if (received.length() <= ShortVectors.LONGEST && weight == 0.5f) {
-      ShortVectors.average(
-          received.address(), theta.addressOf(offset, received.length()), received.length());
+    Arithmetic on = Arithmetic.of(theta, received);
+    int length = received.length();
+    if (length <= ShortVectors.LONGEST && weight == 0.5f && on instanceof HostArithmetic) {
+      ShortVectors.average(received.address(), theta.addressOf(offset, length), length);
       return;
     }
-    for (int from = 0; from < received.length(); from += MIX_BLOCK) {
-      int count = Math.min(MIX_BLOCK, received.length() - from);
-      FloatCursor target = theta.cursorAt(offset + from, count);
-      scale(count, 1 - weight, target);
-      cblas_saxpy(count, weight, received.cursorAt(from), 1, target, 1);
+    for (int from = 0, count; from < length; from += count) {
+      count = Math.min(on.blockLength(MIX_BLOCK), length - from);
+      on.blend(
+          count, weight, on.source(received, from, count), on.target(theta, offset + from, count));
     }
   }
 
   /** Adds a slice: y[offset…] ← y[offset…] + a·x. */
   public static void axpy(float a, ParameterView x, ParameterVector y, int offset) {
     OpenBlas.keepOneThread();
+    Arithmetic on = Arithmetic.of(y, x);
     int length = x.length();
-    cblas_saxpy(length, a, x.cursor(), 1, y.cursorAt(offset, length), 1);
+    on.axpy(length, a, on.source(x, 0, length), on.target(y, offset, length));
   }
 
   /**
@@ -71,40 +72,95 @@ public final class Kernels {
    * with the slice's length in mind.
    */
   public static boolean isSane(ParameterView values, float bound) {
-    int length = values.length();
-    return ShortVectors.areFarBelow(values.address(), length, bound)
-        || cblas_sasum(length, values.cursor(), 1) <= bound;
+    boolean isKnown =
+        values.device() == null
+            ? ShortVectors.areFarBelow(values.address(), values.length(), bound)
+            : values.isGuarded();
+    return isKnown || absoluteSum(values) <= bound;
   }
 
   /** Returns the L1 norm. */
   public static float absoluteSum(ParameterView values) {
-    return cblas_sasum(values.length(), values.cursor(), 1);
+    Device device = values.device();
+    int length = values.length();
+    return device == null
+        ? cblas_sasum(length, values.cursor(), 1)
+        : device.absoluteSum(length, device.source(values, 0, length));
   }
 
   /** Applies {@link #isSane(ParameterView, float)} to a whole vector. */
   public static boolean isSane(ParameterVector values, float bound) {
     int length = values.length();
-    return ShortVectors.areFarBelow(values.address(), length, bound)
+    if (values.isOnDevice()) {
+      return isSane(new ParameterView().wrap(values, 0, length), bound);
+    }
+    return ShortVectors.areFarBelow(values.addressOf(0, length), length, bound)
         || cblas_sasum(length, values.cursorAt(0, length), 1) <= bound;
   }
 
   /** Zeroes {@code length} values at {@code offset}. Scaling by 0 would not clear a NaN. */
   public static void clear(ParameterVector x, int offset, int length) {
-    x.clear(offset, length);
+    Arithmetic on = Arithmetic.of(x);
+    on.fill(length, 0, on.target(x, offset, length));
   }
 
   /** y ← y + a·x, for vectors of equal length. */
   public static void axpy(float a, ParameterVector x, ParameterVector y) {
     requireSameLength(x, y);
     OpenBlas.keepOneThread();
-    int length = x.length();
-    cblas_saxpy(length, a, x.cursorAt(0, length), 1, y.cursorAt(0, length), 1);
+    axpy(a, x, 0, y, 0, x.length());
+  }
+
+  /** y ← y + a·x, in one range of two distinct vectors. */
+  public static void axpy(float a, ParameterVector x, ParameterVector y, LayerRange range) {
+    axpy(a, x, range.offset(), y, range.offset(), range.length());
+  }
+
+  private static void axpy(
+      float a, ParameterVector x, int from, ParameterVector y, int to, int length) {
+    requireTwo(x, y);
+    Arithmetic on = Arithmetic.of(y, x);
+    on.axpy(length, a, on.source(x, from, length), on.target(y, to, length));
+  }
+
+  /** y ← a·x + b·y, for vectors of equal length. */
+  public static void axpby(float a, ParameterVector x, float b, ParameterVector y) {
+    requireSameLength(x, y);
+    OpenBlas.keepOneThread();
+    Arithmetic on = Arithmetic.of(y, x);
+    FloatCursor target = on.target(y, 0, y.length());
+    on.scale(y.length(), b, target);
+    on.axpy(y.length(), a, on.source(x, 0, x.length()), target);
   }
 
   /** y[to…] ← y[to…] + x[from…], over {@code length} values of two distinct vectors. */
   public static void add(ParameterVector x, int from, ParameterVector y, int to, int length) {
+    axpy(1, x, from, y, to, length);
+  }
+
+  /** y[to…] ← x[from…], over {@code length} values of two distinct vectors. */
+  public static void copy(ParameterVector x, int from, ParameterVector y, int to, int length) {
     requireTwo(x, y);
-    cblas_saxpy(length, 1, x.cursorAt(from, length), 1, y.cursorAt(to, length), 1);
+    Arithmetic on = Arithmetic.of(y, x);
+    on.copy(length, on.source(x, from, length), on.target(y, to, length));
+  }
+
+  /** y ← x, in one range of two distinct vectors. */
+  public static void copy(ParameterVector x, ParameterVector y, LayerRange range) {
+    copy(x, range.offset(), y, range.offset(), range.length());
+  }
+
+  /** Moves each value in a range of x into the interval between those of a and b. */
+  public static void clamp(
+      ParameterVector x, ParameterVector a, ParameterVector b, LayerRange range) {
+    Arithmetic on = Arithmetic.of(x, a, b, b);
+    int offset = range.offset();
+    int count = range.length();
+    on.clamp(
+        count,
+        on.target(a, offset, count),
+        on.target(b, offset, count),
+        on.target(x, offset, count));
   }
 
   /** x ← a·x. */
@@ -114,26 +170,21 @@ public final class Kernels {
 
   /** x[offset…] ← a·x[offset…], over {@code length} values. */
   public static void scale(float a, ParameterVector x, int offset, int length) {
-    scale(length, a, x.cursorAt(offset, length));
-  }
-
-  /**
-   * x ← a·x, with the bits of {@code sscal}. On x86-64 that kernel uses only SSE, and is slower
-   * than a Java loop. For a = 0 it writes zeros instead of multiplying.
-   */
-  static void scale(int count, float a, FloatCursor x) {
-    if (a == 0 || count > FloatWindow.MAX_LENGTH) {
-      cblas_sscal(count, a, x, 1);
-    } else if (a != 1) {
-      FloatWindow.scale(a, x.address(), count);
-    }
+    Arithmetic on = Arithmetic.of(x);
+    on.scale(length, a, on.target(x, offset, length));
   }
 
   /** x·y. */
   public static double dot(ParameterVector x, ParameterVector y) {
     requireSameLength(x, y);
+    Arithmetic on = Arithmetic.of(y, x);
     int length = x.length();
-    return cblas_sdot(length, x.cursorAt(0, length), 1, y.cursorAt(0, length), 1);
+    if (on instanceof Device device && device.equals(y.device())) {
+      FloatCursor first = device.source(x, 0, length);
+      return DeviceQueue.numberIn(device.dot(length, first, device.source(y, 0, length)).await());
+    }
+    on = HostArithmetic.INSTANCE;
+    return cblas_sdot(length, on.source(x, 0, length), 1, on.source(y, 0, length), 1);
   }
 
   /** x·y[offset…], over {@code length} values of two distinct vectors. */
@@ -161,7 +212,7 @@ public final class Kernels {
 
   /** Euclidean norm. */
   public static double norm(ParameterVector x) {
-    return cblas_snrm2(x.length(), x.cursorAt(0, x.length()), 1);
+    return cblas_snrm2(x.length(), HostArithmetic.INSTANCE.source(x, 0, x.length()), 1);
   }
 
   /** C ← A·B. C must not overlap A or B. */

@@ -21,6 +21,19 @@ public record LayerRange(int offset, int length) {
     return List.copyOf(ranges);
   }
 
+  /** Returns the runs of consecutive indices. */
+  public static List<LayerRange> covering(int[] indices) {
+    List<LayerRange> ranges = new ArrayList<>();
+    int first = 0;
+    for (int next = 1; next <= indices.length; next++) {
+      if (next == indices.length || indices[next] != indices[next - 1] + 1) {
+        ranges.add(new LayerRange(indices[first], next - first));
+        first = next;
+      }
+    }
+    return ranges;
+  }
+
   /** Returns the ranges that ascending, disjoint {@code ranges} leave of a vector. */
   public static List<LayerRange> complement(List<LayerRange> ranges, int vectorLength) {
     List<LayerRange> rest = new ArrayList<>();

@@ -15,6 +15,9 @@ import org.nd4j.linalg.api.ndarray.INDArray;
  * <p>The vector owns its memory until {@link #close()}, or until it becomes unreachable. After
  * closing, every access throws {@link IllegalStateException}, and a raw {@link #address()} obtained
  * earlier dangles; therefore only the owner's thread may close it. Used by one thread at a time.
+ *
+ * <p>With a PyTorch model on a GPU, the values may be on a {@link Device}. Every method still
+ * works, but reading values then waits for the device, and {@link Kernels} do not.
  */
 public final class ParameterVector implements AutoCloseable {
   private static final AtomicLong LIVE_BYTES = new AtomicLong();
@@ -44,12 +47,25 @@ public final class ParameterVector implements AutoCloseable {
   /** Created lazily. */
   private INDArray array;
 
+  /** The vector of which this one is a slice, or else this one. */
+  private final ParameterVector whole;
+
+  private final int offsetInWhole;
+
+  /** Null while the values are only in the JVM, and in a slice. */
+  private DeviceCopy deviceCopy;
+
+  /** Whether others may have the raw memory, so that the values must stay in it. */
+  private boolean isPinned;
+
   /** 0 once closed. */
   private long address;
 
   private ParameterVector(int length) {
     this.length = length;
     borrowed = null;
+    whole = this;
+    offsetInWhole = 0;
     // ND4J has no empty buffers, so allocate at least one float.
     block = new NativeBlock(Math.max(Float.BYTES, bytes()));
     address = block.address();
@@ -61,14 +77,19 @@ public final class ParameterVector implements AutoCloseable {
     length = memory.capacity() / Float.BYTES;
     block = null;
     borrowed = memory;
+    whole = this;
+    offsetInWhole = 0;
+    isPinned = true;
     address = BufferUtil.address(memory);
   }
 
-  private ParameterVector(ParameterVector whole, int offset, int length) {
+  private ParameterVector(ParameterVector parent, int offset, int length) {
     this.length = length;
     block = null;
-    borrowed = whole;
-    address = whole.addressOf(offset, length);
+    borrowed = parent;
+    whole = parent.whole;
+    offsetInWhole = parent.offsetInWhole + offset;
+    address = parent.rawAddress(offset, length);
   }
 
   /**
@@ -110,15 +131,18 @@ public final class ParameterVector implements AutoCloseable {
     return (long) length * Float.BYTES;
   }
 
-  /** Returns the native address of the first value; valid until {@link #close()}. */
+  /**
+   * Returns the native address of the first value; valid until {@link #close()}. The vector leaves
+   * its {@link Device} for good.
+   */
   public long address() {
-    requireOpen();
+    pin();
     return address;
   }
 
   /** Returns a zero-copy ND4J view, for models built on ND4J; valid until {@link #close()}. */
   public INDArray array() {
-    requireOpen();
+    pin();
     if (borrowed != null) {
       throw new IllegalStateException("a vector over borrowed memory has no ND4J view");
     }
@@ -129,11 +153,11 @@ public final class ParameterVector implements AutoCloseable {
   }
 
   public float get(int index) {
-    return UnsafeApi.getFloat(addressOf(index));
+    return UnsafeApi.getFloat(addressToRead(index, 1));
   }
 
   public void set(int index, float value) {
-    UnsafeApi.putFloat(addressOf(index), value);
+    UnsafeApi.putFloat(addressOf(index, 1), value);
   }
 
   /**
@@ -152,22 +176,8 @@ public final class ParameterVector implements AutoCloseable {
   }
 
   public void fill(float value) {
-    requireOpen();
-    if (Float.floatToRawIntBits(value) == 0) {
-      UnsafeApi.setMemory(address, bytes(), (byte) 0);
-      return;
-    }
-    for (int i = 0; i < length; i++) {
-      UnsafeApi.putFloat(address + (long) i * Float.BYTES, value);
-    }
-  }
-
-  /** Sets {@code count} values to 0, starting at {@code offset}. */
-  void clear(int offset, int count) {
-    requireOpen();
-    requireRange(offset, count, length);
-    UnsafeApi.setMemory(
-        address + (long) offset * Float.BYTES, (long) count * Float.BYTES, (byte) 0);
+    Arithmetic on = Arithmetic.of(this);
+    on.fill(length, value, on.target(this, 0, length));
   }
 
   /** Copies all values of a vector of the same length. */
@@ -176,7 +186,8 @@ public final class ParameterVector implements AutoCloseable {
       throw new IllegalArgumentException(
           "cannot copy " + source.length + " parameters into " + length);
     }
-    UnsafeApi.copyMemory(source.address(), address(), bytes());
+    Arithmetic on = Arithmetic.of(this, source);
+    on.copy(length, on.source(source, 0, length), on.target(this, 0, length));
   }
 
   /** Copies {@code values}, which must be as long as this vector. */
@@ -190,10 +201,9 @@ public final class ParameterVector implements AutoCloseable {
 
   /** Copies {@code source} to {@code offset}. The two ranges must not overlap. */
   public void copyFrom(int offset, ParameterView source) {
-    requireOpen();
-    requireRange(offset, source.length(), length);
-    UnsafeApi.copyMemory(
-        source.address(), byteAddress(offset), (long) source.length() * Float.BYTES);
+    Arithmetic on = Arithmetic.of(this, source);
+    int count = source.length();
+    on.copy(count, on.source(source, 0, count), on.target(this, offset, count));
   }
 
   /**
@@ -201,15 +211,13 @@ public final class ParameterVector implements AutoCloseable {
    * at {@code offset}.
    */
   public void copyFrom(int offset, float[] source, int sourceOffset, int count) {
-    requireOpen();
-    requireRange(offset, count, length);
+    long to = addressOf(offset, count);
     requireRange(sourceOffset, count, source.length);
     if (count == 1) {
       set(offset, source[sourceOffset]);
       return;
     }
-    UnsafeApi.copyMemory(
-        source, arrayOffset(sourceOffset), null, byteAddress(offset), (long) count * Float.BYTES);
+    UnsafeApi.copyMemory(source, arrayOffset(sourceOffset), null, to, (long) count * Float.BYTES);
   }
 
   /**
@@ -217,31 +225,27 @@ public final class ParameterVector implements AutoCloseable {
    * {@code targetOffset}. Loops over an array vectorize, whereas loops over {@link #get} do not.
    */
   public void copyTo(int offset, float[] target, int targetOffset, int count) {
-    requireOpen();
-    requireRange(offset, count, length);
+    long from = addressToRead(offset, count);
     requireRange(targetOffset, count, target.length);
     if (count == 1) {
       target[targetOffset] = get(offset);
       return;
     }
-    UnsafeApi.copyMemory(
-        null, byteAddress(offset), target, arrayOffset(targetOffset), (long) count * Float.BYTES);
+    UnsafeApi.copyMemory(null, from, target, arrayOffset(targetOffset), (long) count * Float.BYTES);
   }
 
   /**
    * Copies the raw bits of {@code words}, which need not be floats, to the start of this vector.
    */
   public void copyBitsFrom(int[] words) {
-    requireOpen();
-    requireRange(0, words.length, length);
-    UnsafeApi.copyMemory(words, INT_ARRAY_BASE, null, address, (long) words.length * Integer.BYTES);
+    long to = addressOf(0, words.length);
+    UnsafeApi.copyMemory(words, INT_ARRAY_BASE, null, to, (long) words.length * Integer.BYTES);
   }
 
   /** Copies the raw bits at the start of this vector into {@code words}. */
   public void copyBitsTo(int[] words) {
-    requireOpen();
-    requireRange(0, words.length, length);
-    UnsafeApi.copyMemory(null, address, words, INT_ARRAY_BASE, (long) words.length * Integer.BYTES);
+    long from = addressToRead(0, words.length);
+    UnsafeApi.copyMemory(null, from, words, INT_ARRAY_BASE, (long) words.length * Integer.BYTES);
   }
 
   /**
@@ -249,9 +253,9 @@ public final class ParameterVector implements AutoCloseable {
    * targetOffset}.
    */
   public void copyTo(byte[] target, int targetOffset) {
-    requireOpen();
+    long from = addressToRead(0, length);
     Objects.checkFromIndexSize(targetOffset, bytes(), (long) target.length);
-    UnsafeApi.copyMemory(null, address, target, BYTE_ARRAY_BASE + targetOffset, bytes());
+    UnsafeApi.copyMemory(null, from, target, BYTE_ARRAY_BASE + targetOffset, bytes());
   }
 
   public float[] toArray() {
@@ -268,6 +272,7 @@ public final class ParameterVector implements AutoCloseable {
     } else if (!isClosed()) {
       LIVE_BYTES.addAndGet(-bytes());
       CloseHelper.close(array);
+      leaveDevice();
       block.close();
       array = null;
       address = 0;
@@ -283,10 +288,84 @@ public final class ParameterVector implements AutoCloseable {
     return cursor.at(addressOf(offset, count));
   }
 
+  /** Returns the vector's one pointer, for the caller to position. */
+  FloatCursor cursor() {
+    return cursor;
+  }
+
+  /** Returns the native address of values that the caller may change, until the next kernel. */
   long addressOf(int offset, int count) {
+    return onHost(offset, count, true);
+  }
+
+  long addressToRead(int offset, int count) {
+    return onHost(offset, count, false);
+  }
+
+  private long onHost(int offset, int count, boolean isWritten) {
+    long raw = rawAddress(offset, count);
+    if (whole.deviceCopy != null) {
+      whole.deviceCopy.onHost(offsetInWhole + offset, count, isWritten);
+    }
+    return raw;
+  }
+
+  /** Returns an address whose values may be outdated. */
+  long rawAddress(int offset, int count) {
     requireOpen();
     requireRange(offset, count, length);
-    return byteAddress(offset);
+    return address + (long) offset * Float.BYTES;
+  }
+
+  /** Returns whether the values are on a {@link Device}. Internal to Starling. */
+  public boolean isOnDevice() {
+    return whole.deviceCopy != null;
+  }
+
+  /**
+   * Throws the failure of the vector's device, if that has lost its values. Internal to Starling,
+   * and not covered by the compatibility promise.
+   */
+  public void requireIntact() {
+    if (isOnDevice()) {
+      device().afterQueue(() -> null);
+    }
+  }
+
+  /** Returns null if the values are only in the JVM. */
+  Device device() {
+    return whole.deviceCopy == null ? null : whole.deviceCopy.device();
+  }
+
+  /** Returns whether the vector is on the device, or can move there. */
+  boolean fits(Device device) {
+    return whole.deviceCopy == null ? !whole.isPinned : device.equals(device());
+  }
+
+  /** Moves the vector to a device that it {@link #fits}, and returns the address of a range. */
+  long addressOn(Device device, int offset, int count, boolean isWritten) {
+    whole.requireOpen();
+    rawAddress(offset, count);
+    if (whole.deviceCopy == null) {
+      whole.deviceCopy = device.newCopy(whole.address, whole.length);
+    }
+    return whole.deviceCopy.onDevice(offsetInWhole + offset, count, isWritten);
+  }
+
+  private void pin() {
+    requireOpen();
+    if (!whole.isPinned) {
+      whole.addressToRead(0, whole.length);
+      whole.leaveDevice();
+      whole.isPinned = true;
+    }
+  }
+
+  private void leaveDevice() {
+    if (deviceCopy != null) {
+      deviceCopy.free();
+      deviceCopy = null;
+    }
   }
 
   static void requireRange(int offset, int count, int length) {
@@ -294,14 +373,6 @@ public final class ParameterVector implements AutoCloseable {
       throw new IndexOutOfBoundsException(
           "parameters " + offset + " to " + ((long) offset + count) + " of " + length);
     }
-  }
-
-  private long addressOf(int index) {
-    return addressOf(index, 1);
-  }
-
-  private long byteAddress(int index) {
-    return address + (long) index * Float.BYTES;
   }
 
   private static long arrayOffset(int index) {

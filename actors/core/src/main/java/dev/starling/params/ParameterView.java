@@ -10,6 +10,11 @@ import org.agrona.UnsafeApi;
  */
 public final class ParameterView {
   private final FloatCursor cursor = new FloatCursor();
+
+  /** Null if the values are not those of a vector. */
+  private ParameterVector vector;
+
+  private int offsetInVector;
   private long address;
   private int length;
 
@@ -22,6 +27,7 @@ public final class ParameterView {
       throw new IllegalArgumentException("parameters are borrowed from off-heap memory only");
     }
     buffer.boundsCheck(byteOffset, Math.multiplyExact(length, Float.BYTES));
+    this.vector = null;
     this.address = buffer.addressOffset() + byteOffset;
     this.length = length;
     return this;
@@ -29,8 +35,9 @@ public final class ParameterView {
 
   /** Wraps {@code length} values of {@code vector}, starting at {@code offset}. */
   public ParameterView wrap(ParameterVector vector, int offset, int length) {
-    ParameterVector.requireRange(offset, length, vector.length());
-    this.address = vector.address() + (long) offset * Float.BYTES;
+    this.address = vector.rawAddress(offset, length);
+    this.vector = vector;
+    this.offsetInVector = offset;
     this.length = length;
     return this;
   }
@@ -38,14 +45,26 @@ public final class ParameterView {
   /** Wraps {@code length} values of another view, starting at {@code offset}. */
   public ParameterView wrap(ParameterView view, int offset, int length) {
     ParameterVector.requireRange(offset, length, view.length);
+    this.vector = view.vector;
+    this.offsetInVector = view.offsetInVector + offset;
     this.address = view.address + (long) offset * Float.BYTES;
     this.length = length;
     return this;
   }
 
-  /** Returns the native address of the first value. */
+  /** Returns the native address of the first value. Values on a {@link Device} are fetched. */
   public long address() {
-    return address;
+    return addressOf(0, length);
+  }
+
+  /** Like {@link #address()}, for a codec that fills the view. */
+  long addressToWrite() {
+    return device() == null ? address : vector.addressOf(offsetInVector, length);
+  }
+
+  /** Returns whether the values are on a device that keeps them finite, and need no check. */
+  public boolean isGuarded() {
+    return device() != null && device().guardsVectors();
   }
 
   /** Returns the number of float32 values. */
@@ -55,14 +74,34 @@ public final class ParameterView {
 
   public float get(int index) {
     ParameterVector.requireRange(index, 1, length);
-    return UnsafeApi.getFloat(address + (long) index * Float.BYTES);
+    return UnsafeApi.getFloat(addressOf(index, 1));
   }
 
   FloatCursor cursor() {
-    return cursorAt(0);
+    return cursorAt(0, length);
   }
 
-  FloatCursor cursorAt(int index) {
-    return cursor.at(address + (long) index * Float.BYTES);
+  FloatCursor cursorAt(int index, int count) {
+    return cursor.at(addressOf(index, count));
+  }
+
+  /** Returns the view's one pointer, for the caller to position. */
+  FloatCursor reusedCursor() {
+    return cursor;
+  }
+
+  /** Returns null if the values are only in the JVM. */
+  Device device() {
+    return vector == null ? null : vector.device();
+  }
+
+  long addressOn(Device device, int index, int count) {
+    return vector.addressOn(device, offsetInVector + index, count, false);
+  }
+
+  private long addressOf(int index, int count) {
+    return device() == null
+        ? address + (long) index * Float.BYTES
+        : vector.addressToRead(offsetInVector + index, count);
   }
 }

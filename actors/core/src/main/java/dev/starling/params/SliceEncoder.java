@@ -95,7 +95,7 @@ public final class SliceEncoder {
     }
     int word = words() - partWords;
     if (word > 0) {
-      UnsafeApi.putInt(target.address(), count << Byte.SIZE | SliceQuantizer.IN_PARTS);
+      UnsafeApi.putInt(target.addressToWrite(), count << Byte.SIZE | SliceQuantizer.IN_PARTS);
     }
     int start = offset;
     for (int i = 0; i < partCounts.size(); i++) {

@@ -133,14 +133,13 @@ public final class SliceQuantizer {
           "cannot encode %d of %d values from %d on in %d words"
               .formatted(count, model.length(), offset, target.length()));
     }
-    long address = target.address();
+    long address = target.addressToWrite();
     // Zero the padding of the last word.
     UnsafeApi.putInt(address + (target.length() - 1L) * Integer.BYTES, 0);
     UnsafeApi.putInt(address, count << Byte.SIZE | bits);
     address += Integer.BYTES;
     if (bits == Float.SIZE) {
-      UnsafeApi.copyMemory(
-          model.address() + (long) offset * Float.BYTES, address, (long) count * Float.BYTES);
+      UnsafeApi.copyMemory(model.addressToRead(offset, count), address, (long) count * Float.BYTES);
       return;
     }
     for (int from = 0; from < count; from += BLOCK) {

@@ -7,11 +7,13 @@ import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import dev.starling.params.TensorMask;
 import dev.starling.params.TensorSpans;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /**
  * A learner's local training task: a model and the learner's partition of the training set.
@@ -32,8 +34,8 @@ public final class PartitionTask implements LocalTask {
   /** The model if it is a PyTorch module, else null. */
   private final TorchModel torch;
 
-  /** See {@link TorchModel#addLearner}. */
-  private final int torchLearner;
+  /** This learner's part of {@link #torch}; null without one. */
+  private final TorchLearner torchLearner;
 
   private final ParameterVector gradient;
   private final Batch batch;
@@ -90,7 +92,7 @@ public final class PartitionTask implements LocalTask {
     this.model = model;
     library = model instanceof LibraryModel ofLibrary ? ofLibrary : null;
     torch = model instanceof TorchModel module ? module : null;
-    torchLearner = torch == null ? 0 : torch.addLearner();
+    torchLearner = torch == null ? null : torch.addLearner();
     this.gradient = sharedGradient;
     this.batch = sharedBatch;
     this.batchSize = Math.min(batchSize, rows.length);
@@ -100,9 +102,8 @@ public final class PartitionTask implements LocalTask {
     }
     this.start = start;
     own =
-        torch == null
-            ? OwnParameters.at(model.ownParameters())
-            : OwnParameters.in(torch.ownRanges());
+        OwnParameters.in(
+            torch == null ? LayerRange.covering(model.ownParameters()) : torch.ownRanges());
     next = rows.length;
   }
 
@@ -180,16 +181,33 @@ public final class PartitionTask implements LocalTask {
     } else {
       ((Network) model).beforeBatch(random, regularization.value());
     }
-    if (torch != null) {
-      torch.selectLearner(torchLearner);
-    }
     own.putBack(theta);
-    double loss = model.lossAndGradient(theta, batch, gradient);
+    double loss =
+        torch == null
+            ? model.lossAndGradient(theta, batch, gradient)
+            : torchLearner.nextBatch(theta, batch, gradient);
     own.take(theta);
     if (regularization != null) {
       regularization.observe(loss);
     }
     return loss;
+  }
+
+  @Override
+  public boolean hasLoss() {
+    return torch == null || torchLearner.hasLoss();
+  }
+
+  @Override
+  public OptionalDouble awaitLoss() {
+    return torch == null ? OptionalDouble.empty() : torchLearner.awaitLoss();
+  }
+
+  @Override
+  public void expectRate(double rate) {
+    if (torch != null) {
+      torchLearner.expectRate(rate);
+    }
   }
 
   @Override
@@ -220,8 +238,8 @@ public final class PartitionTask implements LocalTask {
   }
 
   @Override
-  public List<LayerRange> withoutGradient() {
-    return torch == null ? List.of() : torch.withoutGradient();
+  public TensorMask withGradient() {
+    return torch == null ? TensorMask.ALL : torch.withGradient();
   }
 
   @Override
@@ -259,9 +277,17 @@ public final class PartitionTask implements LocalTask {
   @Override
   public void onReplaced() {
     own.forget();
+    if (torch != null) {
+      torchLearner.forgetLoss();
+    }
     if (regularization != null) {
       regularization.reset();
     }
+  }
+
+  @Override
+  public void onClosed() {
+    own.forget();
   }
 
   @Override

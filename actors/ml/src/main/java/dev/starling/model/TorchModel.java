@@ -4,30 +4,47 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.starling.data.DataSchema;
 import dev.starling.data.DatasetReference;
+import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.model.TorchLayout.Role;
+import dev.starling.params.Device;
+import dev.starling.params.Kernels;
 import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.TensorMask;
 import dev.starling.params.TensorSpans;
 import dev.starling.python.PythonWorker;
 import dev.starling.random.RandomStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.agrona.CloseHelper;
 
 /**
  * Adapts a PyTorch module to a function of θ, which has the tensors of a {@link TorchLayout}. These
  * are views of memory that this class shares with a worker ({@code starling_worker/model.py}), and
- * into which it copies θ and the batch for every call. Used by one thread at a time.
+ * into which it copies θ and the batch for every call. With any {@code device} but the CPU, θ and
+ * the gradient are instead on a {@link Device} in the worker, which draws the learners' vectors
+ * there too. Used by one thread at a time.
  */
 public final class TorchModel implements LibraryModel {
   private static final int REQUEST_BYTES = Long.BYTES + 3 * Integer.BYTES;
 
   private final PythonWorker worker;
+
+  /** Null if the vectors are in the JVM. */
+  private final Device device;
+
+  /** The bounds that the device checks; empty if Java waits for each loss. */
+  private final Optional<DivergenceSettings> guard;
+
   private final TorchSpec spec;
   private final int classes;
   private final TorchLayout layout;
@@ -45,10 +62,24 @@ public final class TorchModel implements LibraryModel {
   private long seed;
   private int learner;
   private int addedLearners;
-  private List<LayerRange> withoutGradient = List.of();
+  private TensorMask withGradient = TensorMask.ALL;
+  private TensorMask withoutGradient = TensorMask.NONE;
   private DatasetReference dataset;
 
-  TorchModel(PythonWorker worker, TorchSpec spec, int features, int classes, int maxBatch) {
+  /**
+   * @param hasLearners whether learners train on this model, and so need its device
+   * @param guard see {@link TorchSpec#forLearners}
+   */
+  TorchModel(
+      PythonWorker worker,
+      TorchSpec spec,
+      int features,
+      int classes,
+      int maxBatch,
+      boolean hasLearners,
+      Optional<DivergenceSettings> guard) {
+    this.guard = guard.filter(_ -> spec.usesDevice());
+    device = spec.usesDevice() ? new Device(worker.link("queue"), this.guard.isPresent()) : null;
     this.worker = worker;
     this.spec = spec;
     this.classes = classes;
@@ -63,7 +94,8 @@ public final class TorchModel implements LibraryModel {
             Integer.toString(classes),
             Long.toUnsignedString(spec.seed().orElse(0)),
             spec.seed().isEmpty() ? "1" : "2",
-            Boolean.toString(!isSaved && spec.seed().isPresent()));
+            Boolean.toString(!isSaved && spec.seed().isPresent()),
+            Boolean.toString(hasLearners));
     worker.requireSameCode();
     layout =
         isSaved
@@ -73,13 +105,41 @@ public final class TorchModel implements LibraryModel {
     untrained = layout.ranges(role -> role != Role.TRAINED);
     statistics = layout.indices(role -> role.isRunningStatistic() || role == Role.BUFFER);
     variances = layout.indices(role -> role == Role.VARIANCE);
-    parameters = share(layout.length());
-    gradients = share(layout.length());
+    parameters =
+        device == null ? share(layout.length()) : ParameterVector.allocate(layout.length());
+    gradients = device == null ? share(layout.length()) : ParameterVector.allocate(layout.length());
     inputs = share((long) maxBatch * features);
     targets = share(maxBatch);
     weights = share(maxBatch);
     predictions = share((long) maxBatch * outputs());
-    worker.setUp("bind");
+    String[] vectors =
+        device == null
+            ? new String[0]
+            : LongStream.of(layout.length(), device.lend(parameters), device.lend(gradients))
+                .mapToObj(Long::toString)
+                .toArray(String[]::new);
+    calling(() -> worker.setUp("bind", vectors));
+  }
+
+  /** Runs calls that may use {@link #parameters}. A worker that holds vectors has no substitute. */
+  private <T> T calling(Supplier<T> calls) {
+    return device == null ? worker.retrying(calls) : device.afterQueue(calls);
+  }
+
+  /** Gives the worker a θ, which it may change. */
+  private void load(ParameterVector theta) {
+    if (device == null) {
+      parameters.copyFrom(theta);
+    } else {
+      device.adopt(theta);
+      parameters.copyFrom(theta);
+      device.afterQueue(() -> null);
+    }
+  }
+
+  /** Returns the device that holds the vectors; empty if they are in the JVM. */
+  public Optional<Device> device() {
+    return Optional.ofNullable(device);
   }
 
   private ParameterVector share(long values) {
@@ -161,16 +221,13 @@ public final class TorchModel implements LibraryModel {
 
   /** Sets θ to the tensors of the module that is made under a seed. */
   public void initialise(ParameterVector theta, long moduleSeed) {
-    worker.retrying(() -> worker.call("initialise", Long.toUnsignedString(moduleSeed)));
+    device().ifPresent(holder -> holder.lend(parameters));
+    calling(() -> worker.call("initialise", Long.toUnsignedString(moduleSeed)));
     theta.copyFrom(parameters);
   }
 
-  /**
-   * Returns a new number for {@link #selectLearner}. The worker keeps under it what the learner's
-   * batches change in the module outside θ.
-   */
-  int addLearner() {
-    return ++addedLearners;
+  TorchLearner addLearner() {
+    return new TorchLearner(this, ++addedLearners);
   }
 
   void selectLearner(int number) {
@@ -188,29 +245,82 @@ public final class TorchModel implements LibraryModel {
   /** Also changes θ as the forward pass has changed the module, such as its running statistics. */
   @Override
   public double lossAndGradient(ParameterVector theta, Batch batch, ParameterVector gradient) {
-    ByteBuffer reply = ByteBuffer.wrap(compute("train", theta, batch, request));
-    double loss = reply.getDouble();
-    withoutGradient = reply.hasRemaining() ? new ArrayList<>() : List.of();
-    while (reply.hasRemaining()) {
-      withoutGradient.add(layout.range(reply.getInt()));
+    ByteBuffer reply;
+    if (device == null) {
+      reply = ByteBuffer.wrap(compute("train", theta, batch, request));
+      takeResults(theta, gradient);
+    } else {
+      reply = queueBatch(theta, batch, gradient, 0).await();
     }
+    double loss = reply.getDouble();
+    List<LayerRange> missing = reply.hasRemaining() ? new ArrayList<>() : List.of();
+    while (reply.hasRemaining()) {
+      missing.add(layout.range(reply.getInt()));
+    }
+    withGradient = TensorMask.without(missing);
+    withoutGradient = TensorMask.of(missing);
+    return loss;
+  }
+
+  /** Returns whether learners should use {@link #queueBatch}. */
+  boolean queuesBatches() {
+    return guard.isPresent();
+  }
+
+  /**
+   * Like {@link #lossAndGradient}, without waiting for the device.
+   *
+   * @param rate the learning rate of the step that follows
+   * @return begins with the loss, as a double
+   */
+  Device.Result queueBatch(
+      ParameterVector theta, Batch batch, ParameterVector gradient, double rate) {
+    if (!Objects.equals(dataset, batch.dataset())) {
+      calling(() -> open(batch.dataset()));
+    }
+    int values = batch.rows() * batch.width();
+    ByteBuffer out =
+        ByteBuffer.allocate(
+            3 * Double.BYTES + REQUEST_BYTES + (values + 2 * batch.rows()) * Float.BYTES);
+    out.putDouble(rate);
+    out.putDouble(guard.map(DivergenceSettings::lossBound).orElse(Double.NaN));
+    out.putDouble(guard.map(DivergenceSettings::parameterBound).orElse(Double.NaN));
+    putRequest(out, batch);
+    batch.features().slice(0, values).copyTo(out.array(), out.position());
+    out.order(ByteOrder.nativeOrder()).position(out.position() + values * Float.BYTES);
+    for (int row = 0; row < batch.rows(); row++) {
+      out.putFloat(batch.target(row));
+    }
+    for (int row = 0; row < batch.rows(); row++) {
+      out.putFloat(batch.weight(row));
+    }
+    device.adopt(theta);
+    device.lend(parameters);
+    device.lend(gradients);
+    Device.Result result = device.train(theta, out.array());
+    takeResults(theta, gradient);
+    withGradient = device.mask(learner, true);
+    withoutGradient = device.mask(learner, false);
+    return result;
+  }
+
+  private void takeResults(ParameterVector theta, ParameterVector gradient) {
     if (!gradient.equals(gradients)) {
       gradient.copyFrom(gradients);
     }
     theta.copyFrom(parameters);
-    return loss;
   }
 
-  /** Returns the trained tensors that the last batch gave no gradient, ascending. */
-  List<LayerRange> withoutGradient() {
-    return withoutGradient;
+  /** Returns the tensors that the last batch gave a gradient, and those that are never trained. */
+  TensorMask withGradient() {
+    return withGradient;
   }
 
   /** Undoes the optimizer's weight decay and momentum for the tensors that have no gradient. */
   @Override
   public void afterStep(ParameterVector theta, double stepSize) {
-    untrained.forEach(range -> range.of(theta).copyFrom(range.of(parameters)));
-    withoutGradient.forEach(range -> range.of(theta).copyFrom(range.of(parameters)));
+    untrained.forEach(range -> Kernels.copy(parameters, theta, range));
+    withoutGradient.forEach(theta.length(), range -> Kernels.copy(parameters, theta, range));
   }
 
   /** Also gives the batch the targets that came with the inputs: a Dataset may draw them anew. */
@@ -249,7 +359,7 @@ public final class TorchModel implements LibraryModel {
    * @param argument begins with room for the request
    */
   private byte[] compute(String method, ParameterVector theta, Batch batch, byte[] argument) {
-    return worker.retrying(() -> computeOnce(method, theta, batch, argument));
+    return calling(() -> computeOnce(method, theta, batch, argument));
   }
 
   private byte[] computeOnce(String method, ParameterVector theta, Batch batch, byte[] argument) {
@@ -258,41 +368,45 @@ public final class TorchModel implements LibraryModel {
     }
     byte[] reply;
     do {
-      parameters.copyFrom(theta);
-      int values = batch.rows() * batch.width();
-      inputs.slice(0, values).copyFrom(batch.features().slice(0, values));
-      boolean isWeighted = false;
+      load(theta);
+      Kernels.copy(batch.features(), 0, inputs, 0, batch.rows() * batch.width());
       for (int row = 0; row < batch.rows(); row++) {
         targets.set(row, batch.target(row));
         weights.set(row, batch.weight(row));
-        isWeighted |= batch.weight(row) != 1;
       }
-      ByteBuffer.wrap(argument)
-          .putLong(seed)
-          .putInt(learner)
-          .putInt(batch.rows())
-          .putInt(isWeighted ? 1 : 0);
+      putRequest(ByteBuffer.wrap(argument), batch);
       // The worker replies nothing if it has spent θ on finding out how to call the module.
       reply = worker.callOnBatch(method, argument, batch.rows());
     } while (reply.length == 0);
     return reply;
   }
 
-  private void open(DatasetReference other) {
+  private void putRequest(ByteBuffer out, Batch batch) {
+    boolean isWeighted = false;
+    for (int row = 0; row < batch.rows(); row++) {
+      isWeighted |= batch.weight(row) != 1;
+    }
+    out.putLong(seed).putInt(learner).putInt(batch.rows()).putInt(isWeighted ? 1 : 0);
+  }
+
+  private String open(DatasetReference other) {
     List<String> texts = new ArrayList<>();
     if (other != null) {
       texts.addAll(List.of(other.file().toString(), Boolean.toString(other.isLabelled())));
       texts.addAll(other.classes());
     }
-    worker.setUp("open_dataset", texts.toArray(String[]::new));
+    String reply = worker.setUp("open_dataset", texts.toArray(String[]::new));
     dataset = other;
+    return reply;
   }
 
   /** Writes the module's {@code state_dict}, as {@code torch.save} does. */
   @Override
   public void write(DataSchema data, float[] theta, OutputStream out) throws IOException {
     parameters.copyFrom(theta);
-    out.write(worker.call("state_dict", new byte[0]));
+    device().ifPresent(holder -> holder.lend(parameters));
+    Supplier<byte[]> call = () -> worker.call("state_dict", new byte[0]);
+    out.write(device == null ? call.get() : device.afterQueue(call));
   }
 
   @Override

@@ -1,8 +1,10 @@
 package dev.starling.model;
 
+import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.python.PythonCode;
 import dev.starling.python.PythonWorker;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +27,7 @@ public record TorchSpec(PythonCode code, String savedLabels, OptionalLong seed)
   private static final String ROLE = "model";
 
   private static final String OPTION =
-      "loss=[^=]+|device=[^=]+|shape=[1-9]\\d*(x[1-9]\\d*)*|batch-norm=(mixed|local)|seed=\\d{1,20}|"
+      "loss=[^=]+|device=[^=]+|autocast=bfloat16|shape=[1-9]\\d*(x[1-9]\\d*)*|batch-norm=(mixed|local)|seed=\\d{1,20}|"
           + FIRST_LAYOUT;
 
   public TorchSpec {
@@ -33,7 +35,7 @@ public record TorchSpec(PythonCode code, String savedLabels, OptionalLong seed)
       if (!option.matches(OPTION)) {
         throw new IllegalArgumentException(
             ("unknown option '%s' of a PyTorch model; known: loss=NAME, device=NAME,"
-                    + " shape=CxHxW, batch-norm=mixed, batch-norm=local")
+                    + " autocast=bfloat16, shape=CxHxW, batch-norm=mixed, batch-norm=local")
                 .formatted(option));
       }
     }
@@ -108,9 +110,35 @@ public record TorchSpec(PythonCode code, String savedLabels, OptionalLong seed)
 
   @Override
   public TorchModel create(int features, int classes, int maxBatch) {
+    return create(features, classes, maxBatch, false, Optional.empty());
+  }
+
+  /**
+   * Returns the architecture for a thread that hosts learners. Unlike any other model, theirs does
+   * not fall back on the CPU.
+   *
+   * @param guard lets a device check these bounds, so that Java need not wait for it. Only for an
+   *     algorithm that takes sums of its vectors, and does not steer by the loss.
+   */
+  public ModelSpec forLearners(Optional<DivergenceSettings> guard) {
+    return (features, classes, maxBatch) -> create(features, classes, maxBatch, true, guard);
+  }
+
+  /** Returns whether the learners' vectors are in the worker. */
+  public boolean usesDevice() {
+    return optionsOf(code).stream()
+        .anyMatch(option -> option.startsWith("device=") && !option.equals("device=cpu"));
+  }
+
+  private TorchModel create(
+      int features,
+      int classes,
+      int maxBatch,
+      boolean hasLearners,
+      Optional<DivergenceSettings> guard) {
     PythonWorker worker = PythonWorker.acquire(ROLE);
     try {
-      return new TorchModel(worker, this, features, classes, maxBatch);
+      return new TorchModel(worker, this, features, classes, maxBatch, hasLearners, guard);
     } catch (RuntimeException failure) {
       worker.close();
       throw failure;

@@ -1,59 +1,74 @@
 package dev.starling.measure;
 
+import dev.starling.params.DeferredNorm;
+import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
+import org.agrona.CloseHelper;
 
 /**
- * Computes the exact consensus distance: the root mean square, over models and parameters, of the
- * distance to the mean model. Sums are taken of differences to the first model, which avoids
- * cancellation when the models agree in most digits. Used by one thread.
+ * Computes the consensus distance from all parameters: the root mean square, over models and
+ * parameters, of the distance to the mean model. Sums are taken of differences to the first model,
+ * which avoids cancellation when the models agree in most digits. Models on a device stay there.
+ * Used by one thread.
  */
-public final class ModelDistance {
-  private final float[] first;
-  private final float[] values;
-  private final double[] sums;
-  private final double[] squares;
+public final class ModelDistance implements AutoCloseable {
+  private final ParameterVector first;
+  private final ParameterVector difference;
+  private final ParameterVector sum;
+  private final DeferredNorm norm = new DeferredNorm();
+  private double squares;
   private int models;
 
   public ModelDistance(int parameters) {
-    first = new float[parameters];
-    values = new float[parameters];
-    sums = new double[parameters];
-    squares = new double[parameters];
+    first = ParameterVector.allocate(parameters);
+    difference = ParameterVector.allocate(parameters);
+    sum = ParameterVector.allocate(parameters);
   }
 
-  /** Adds one model. */
   public void add(ParameterVector theta) {
-    theta.copyTo(0, values, 0, values.length);
-    add(values);
+    if (models++ == 0) {
+      first.copyFrom(theta);
+    } else {
+      difference.copyFrom(theta);
+      addDifference();
+    }
   }
 
-  /** Adds one model; the array is not kept. */
+  /** The array is not kept. */
   public void add(float[] theta) {
     if (models++ == 0) {
-      System.arraycopy(theta, 0, first, 0, first.length);
-      return;
-    }
-    for (int i = 0; i < first.length; i++) {
-      double difference = (double) theta[i] - first[i];
-      sums[i] += difference;
-      squares[i] += difference * difference;
+      first.copyFrom(theta);
+    } else {
+      difference.copyFrom(theta);
+      addDifference();
     }
   }
 
-  /** Returns the moments of the models added so far. */
-  public ModelMoments moments() {
-    double[] means = new double[sums.length];
-    double variance = 0;
-    for (int i = 0; i < sums.length; i++) {
-      double mean = sums[i] / models;
-      means[i] = first[i] + mean;
-      variance += Math.max(0, squares[i] / models - mean * mean);
-    }
-    return models == 0 ? ModelMoments.NONE : new ModelMoments(models, means, variance);
+  private void addDifference() {
+    Kernels.axpy(-1, first, difference);
+    Kernels.axpy(1, difference, sum);
+    squares += squaredNorm(difference);
+  }
+
+  private double squaredNorm(ParameterVector vector) {
+    norm.measure(vector);
+    return norm.value() * norm.value();
   }
 
   /** Returns the distance; NaN without models. */
   public double rms() {
-    return moments().rms();
+    double variance = Math.max(0, squares - squaredNorm(sum) / models) / models;
+    return Math.sqrt(variance / first.length());
+  }
+
+  /** Returns moments that have this distance, for a set that is merged with no other. */
+  public ModelMoments moments() {
+    double rms = rms();
+    return models == 0 ? ModelMoments.NONE : new ModelMoments(models, new double[1], rms * rms);
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.closeAll(first, difference, sum);
   }
 }

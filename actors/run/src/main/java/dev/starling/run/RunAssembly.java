@@ -30,6 +30,7 @@ import dev.starling.model.ModelTraits;
 import dev.starling.model.Models;
 import dev.starling.model.PartitionTask;
 import dev.starling.model.StagedModel;
+import dev.starling.model.TorchSpec;
 import dev.starling.params.ParameterVector;
 import dev.starling.privacy.DpSgdTask;
 import dev.starling.privacy.NoiseSource;
@@ -445,6 +446,17 @@ public final class RunAssembly {
     return newWorkspace(description.steps().batch());
   }
 
+  /** Returns a workspace for a thread that hosts the run's learners, with their device. */
+  public Workspace newLearnersWorkspace() {
+    DataSet train = data.train();
+    ModelSpec spec =
+        model instanceof TorchSpec module
+            ? module.forLearners(DeviceUse.guard(description))
+            : model;
+    return new Workspace(
+        spec, train.features(), train.classes(), description.steps().batch(), classWeights);
+  }
+
   /**
    * Returns a workspace for a node's worker thread. With pipeline stages it has minimal buffers,
    * because the thread never evaluates a whole model.
@@ -453,7 +465,7 @@ public final class RunAssembly {
     DataSet train = data.train();
     return description.isStaged()
         ? new Workspace(model, train.features(), train.classes(), 1, 1, classWeights)
-        : newWorkspace();
+        : newLearnersWorkspace();
   }
 
   /** Returns a workspace that has allocated nothing of the size of θ yet. */

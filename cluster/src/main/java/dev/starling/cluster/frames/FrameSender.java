@@ -290,6 +290,10 @@ public final class FrameSender {
     int most = FrameWriter.maxParametersPerFrame(room.maxFrameBytes());
     int left = parametersEnd - parametersSent;
     int count = isRemote ? planQuantized(left, most) : Math.min(left, most);
+    if (parameters.isOnDevice()) {
+      // Waits for the device now, because a claimed frame holds up its whole stream.
+      slice.wrap(parameters, parametersSent, count).address();
+    }
     long result = isRemote ? writeQuantized(count) : writeExact(count);
     if (result < 0) {
       return result;

@@ -59,7 +59,7 @@ final class RecordedLearner {
   private static InputReplay.Result replay(Path recording, RunDescription run) {
     RunAssembly assembly = RunAssembly.open(run);
     try (InputStream in = new BufferedInputStream(Files.newInputStream(recording));
-        Workspace workspace = assembly.newWorkspace()) {
+        Workspace workspace = assembly.newLearnersWorkspace()) {
       return InputReplay.run(
           in, (id, incarnation) -> assembly.newLearner(id, incarnation, workspace));
     } catch (IOException fault) {

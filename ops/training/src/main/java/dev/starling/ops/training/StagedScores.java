@@ -62,6 +62,7 @@ record StagedScores(RunAssembly assembly, RunDirectory directory) {
           distance.add(block);
         }
         squares += distance.rms() * distance.rms() * length;
+        distance.close();
         parameters += length;
       }
     }

@@ -27,6 +27,7 @@ import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.LoadingLines;
 import dev.starling.ops.terminal.ShellWord;
 import dev.starling.python.PythonException;
+import dev.starling.run.DeviceUse;
 import dev.starling.run.LocalSurvey;
 import dev.starling.run.ModuleChecks;
 import dev.starling.run.RunAssembly;
@@ -166,6 +167,7 @@ public final class TrainingRun {
     if (!request.isResumed()) {
       ModuleChecks.beforeTraining(assembly);
     }
+    DeviceUse.note(assembly).ifPresent(console::note);
     return assembly;
   }
 
