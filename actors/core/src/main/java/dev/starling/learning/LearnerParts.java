@@ -195,8 +195,10 @@ record LearnerParts(
     protocol.save(out);
     counters.save(out);
     averaging.save(out);
-    // Lost values must not replace an earlier checkpoint.
-    theta.requireIntact();
+    if (theta.isLost()) {
+      // Its NaNs must not replace an earlier checkpoint.
+      throw new IllegalStateException("the model has ended with the worker that held it");
+    }
   }
 
   /**

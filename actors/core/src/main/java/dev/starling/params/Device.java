@@ -100,6 +100,10 @@ public final class Device implements Arithmetic {
     return calls.get();
   }
 
+  synchronized boolean isLost() {
+    return queue.flush().orNull() == null;
+  }
+
   /** Queues a training batch at θ, which is only read. The process knows where its results go. */
   public Result train(ParameterVector theta, byte[] batch) {
     long address = source(theta, 0, theta.length()).address();

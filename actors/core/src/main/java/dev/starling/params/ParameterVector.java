@@ -323,13 +323,11 @@ public final class ParameterVector implements AutoCloseable {
   }
 
   /**
-   * Throws the failure of the vector's device, if that has lost its values. Internal to Starling,
-   * and not covered by the compatibility promise.
+   * Returns whether the values have ended with the process of their {@link Device}, after waiting
+   * for its queue. Internal to Starling.
    */
-  public void requireIntact() {
-    if (isOnDevice()) {
-      device().afterQueue(() -> null);
-    }
+  public boolean isLost() {
+    return isOnDevice() && device().isLost();
   }
 
   /** Returns null if the values are only in the JVM. */

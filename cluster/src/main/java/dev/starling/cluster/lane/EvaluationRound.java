@@ -58,7 +58,7 @@ final class EvaluationRound implements Runnable {
       return;
     }
     try {
-      if (next.learner().state() != LearnerState.CLOSED) {
+      if (next.learner().state() != LearnerState.CLOSED && !next.learner().model().isLost()) {
         score(next);
       }
       onScored.run();

@@ -404,28 +404,33 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   /**
    * Copies up to {@code most} parameters of a learner of this lane.
    *
-   * @return null if the learner is not on this lane
+   * @return null if the learner is not on this lane, or has lost its model
    */
   public CompletionStage<float[]> parameters(int learner, int from, int most) {
     return ask(() -> {
       LearnerSlot slot = run == null ? null : run.learnerSlots().get(learner);
-      return slot == null ? null : copy(slot.learner().model(), from, most);
+      return slot == null || isLost(slot.learner()) ? null : copy(slot.learner().model(), from, most);
     });
   }
 
   private static float[] copy(ParameterVector theta, int from, int most) {
     float[] values = new float[Math.max(0, Math.min(most, theta.length() - from))];
-    for (int i = 0; i < values.length; i++) {
-      values[i] = theta.get(from + i);
-    }
+    theta.copyTo(Math.min(from, theta.length()), values, 0, values.length);
     return values;
   }
 
-  /** Runs {@code action} on each learner of this lane. The action must not modify the learner. */
+  private static boolean isLost(Learner learner) {
+    return learner.model().isLost();
+  }
+
+  /**
+   * Runs {@code action} on each learner of this lane that has not lost its model. The action must
+   * not modify the learner.
+   */
   public CompletionStage<Boolean> visit(Consumer<Learner> action) {
     return ask(() -> {
       if (run != null) {
-        run.learners().forEach(action);
+        run.learners().stream().filter(learner -> !isLost(learner)).forEach(action);
       }
       return true;
     });

@@ -109,7 +109,9 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
 
   /** Returns whether the learner has a state that is worth saving. */
   boolean isSaveable() {
-    return !hasFailed && (learner.state().isActive() || presence.stoppedActive());
+    return !hasFailed
+        && (learner.state().isActive() || presence.stoppedActive())
+        && !learner.parameters().isLost();
   }
 
   /**
