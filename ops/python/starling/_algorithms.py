@@ -72,6 +72,7 @@ class AlgorithmContext:
     _neighbours: Callable[[], list[int]] = field(repr=False)
     _draw: Callable[[int, int], list[int]] = field(repr=False)
     _record: Callable[[Metric, float], None] = field(repr=False)
+    _new_vector: Callable[[], ndarray] = field(repr=False)
     loss: float = math.nan
     seconds: float = 0.0
     message_age: float = math.nan
@@ -87,9 +88,8 @@ class AlgorithmContext:
         return self._draw(min(count, self.learners), update)
 
     def new_vector(self) -> ndarray:
-        """Returns float32 zeros as long as the model."""
-        import numpy
-        return numpy.zeros(self.parameters, numpy.float32)
+        """Returns float32 zeros as long as the model: an array, or a tensor on the model's device."""
+        return self._new_vector()
 
     def record(self, metric: Metric, value: float) -> None:
         """Records one value of a metric of the class. Only experiments keep the values, and they skip NaN."""
@@ -101,9 +101,13 @@ class Algorithm(ABC):
 
     Every learner has its own instance, whose constructor takes the `AlgorithmContext`. Models, messages and gradients
     are flat float32 arrays. Change them in place, and copy any that you keep beyond the call.
+
+    Attributes:
+        tensors: set it to True in the class to get PyTorch tensors on the model's device instead of NumPy arrays.
     """
 
     context: AlgorithmContext
+    tensors = False
 
     def __init__(self, context: AlgorithmContext) -> None:
         self.context = context

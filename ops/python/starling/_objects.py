@@ -21,7 +21,7 @@ PYTHON = "python:"
 # The key of each option that takes an object, or belongs with one.
 KEYS = {"model": "run.model", "algorithm": "algorithm.name", "split": "data.split", "partition": "data.split",
         "data": "data.source", "validation": "data.validation", "test": "data.test", "task": "data.task"}
-MODEL_OPTIONS = ("loss", "device", "shape", "batch_norm")
+MODEL_OPTIONS = ("loss", "device", "autocast", "shape", "batch_norm")
 
 
 class Objects:

@@ -35,8 +35,8 @@ def train(data: Any = None, **options: Any) -> Run:
 
     Keys:
         model: also a `torch.nn.Module`, whose weights are the start, or a function or class that makes one.
-        loss, device, shape, batch_norm: the options of such a model. `loss` is a function of the outputs and the
-            targets, and `shape` a tuple.
+        loss, device, autocast, shape, batch_norm: the options of such a model. `loss` is a function of the outputs and
+            the targets, and `shape` a tuple.
         algorithm: also a subclass of one of the algorithm classes.
         split: also a list of indices into `data` per learner, or a dict of them. Its keys are sorted, by value if all
             are integers or their texts.

@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import functools
 import gc
+import importlib
 import inspect
 import operator
 import os
@@ -54,12 +55,12 @@ class Session(BaseSession):
         super().__init__(channel)
         self._instances: dict[int, tuple[Any, AlgorithmContext]] = {}
         self._records: list[bytes] = []
-        self._lent: list[weakref.ref[numpy.ndarray]] = []
+        self._lent: list[weakref.ref[Any]] = []
 
     def describe(self, request: bytes) -> str:
         """Loads the class, and returns records of fields: its kind, own methods, settings, metrics and files."""
         path, name = texts(request)
-        rule = self._class = code.load(path, name)
+        rule = self._class = self._load(path, name)
         kinds = [kind for kind, base in _KINDS.items() if isinstance(rule, type) and issubclass(rule, base)]
         if len(kinds) != 1:
             raise Refusal(f"{name} must be a subclass of exactly one of starling.GossipAlgorithm, "
@@ -72,11 +73,15 @@ class Session(BaseSession):
         lines: list[list[Any]] = [[kinds[0]]]
         lines += [["method", each] for each, default in inspect.getmembers(base, inspect.isfunction)
                   if getattr(rule, each) is not default]
+        lines += [["method", "tensors"]] if rule.tensors else []
         lines += [["int" if isinstance(each.default, int) else "double", key, each.default, each.interval, each.help]
                   for key, each in self._settings.items()]
         lines += [["metric", key, each.title] for key, each in metrics.items()]
         lines += [["file", each] for each in code.loaded_files()]
         return "\x1e".join("\x1f".join(map(str, line)) for line in lines)
+
+    def _load(self, path: str, name: str) -> Any:
+        return code.load(path, name)
 
     def create(self, request: bytes) -> bytes:
         key, learner, learners, seed, parameters, layers, *settings = texts(request)
@@ -84,12 +89,14 @@ class Session(BaseSession):
         values = {each: (int if isinstance(each.default, int) else float)(float(given.get(name, each.default)))
                   for name, each in self._settings.items()}
         if not self._instances:
+            if self._class.tensors:
+                importlib.import_module("torch")
             _seed_generators(f"{seed} {learner}")
         ends = list(map(int, layers.split()))
         self._parameters = int(parameters)
         context = AlgorithmContext(int(learner), int(learners), int(seed) % 2 ** 64, self._parameters,
                                    list(map(slice, [0, *ends], ends)), values, self._neighbours, self._draw,
-                                   self._record)
+                                   self._record, self._new_vector)
         # The context is there even if the constructor does not call that of its base class.
         rule = self._class.__new__(self._class)
         rule.context = context
@@ -153,7 +160,15 @@ class Session(BaseSession):
     def reset(self, rule: Algorithm, request: bytes) -> None:
         rule.reset()
 
-    def _vector(self, index: int, writable: bool = True) -> numpy.ndarray:
+    def _new_vector(self) -> Any:
+        if self._class.tensors:
+            return self._vector(_MODEL).new_zeros(self._parameters)
+        return numpy.zeros(self._parameters, numpy.float32)
+
+    def _vector(self, index: int, writable: bool = True) -> Any:
+        if self._class.tensors:
+            torch = importlib.import_module("torch")
+            return torch.frombuffer(self.shared[index], dtype=torch.float32, count=self._parameters)
         vector = numpy.frombuffer(self.shared[index], numpy.float32, self._parameters)
         vector.flags.writeable = writable
         return vector
@@ -163,7 +178,7 @@ class Session(BaseSession):
         views = [self._vector(*each) for each in enumerate(writable)]
         lent = self._lent = [weakref.ref(view) for view in views]
         result = method(*views, *rest)
-        if isinstance(result, numpy.ndarray) and not any(result is view for view in views):
+        if isinstance(result, type(views[0])) and not any(result is view for view in views):
             raise Refusal(f"{_name(method)} has returned an array, but must change its arguments in place, as in "
                           "model += change or model[:] = values")
         del views, result
@@ -172,7 +187,7 @@ class Session(BaseSession):
             gc.collect()
             if _any_alive(lent):
                 raise Refusal(f"{_name(method)} has kept an array that is valid only during the call; keep a copy, as "
-                              "in self.last = message.copy()")
+                              f"in self.last = message.{'clone' if self._class.tensors else 'copy'}()")
 
     def _done(self, result: bytes | None) -> bytes:
         records, self._records = self._records, []
@@ -186,7 +201,10 @@ class Session(BaseSession):
     def _ask(self, question: bytes) -> list[int]:
         """Lets Java do something in the middle of a call."""
         self.channel.send(question)
-        return [number for number, in struct.iter_unpack(">i", self.channel.receive()[1])]
+        return [number for number, in struct.iter_unpack(">i", self._receive_answer())]
+
+    def _receive_answer(self) -> bytes:
+        return self.channel.receive()[1]
 
     def _neighbours(self) -> list[int]:
         return self._ask(struct.pack(">b", _NEIGHBOURS))
@@ -217,7 +235,7 @@ def _seed_generators(seed: str) -> None:
         sys.modules["torch"].manual_seed(random.getrandbits(32))
 
 
-def _any_alive(views: list[weakref.ref[numpy.ndarray]]) -> bool:
+def _any_alive(views: list[weakref.ref[Any]]) -> bool:
     return any(view() is not None for view in views)
 
 

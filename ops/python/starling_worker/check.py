@@ -14,7 +14,7 @@ from .instance import Instance
 from .objective import Batch, Objective
 from .replica import NOISE_FACTOR, NOISE_SAMPLES, Repeat, Replica, distance, exceeds_noise, leave_unit_interval
 from .state import Contents, ModuleState
-from .tensors import converted
+from .tensors import converted, move_attributes
 
 _STEPS = 3
 # The length of the first step, as a share of the norm of θ.
@@ -159,6 +159,7 @@ class Check:
             tensor.data = values.reshape(-1).view(values.shape) if is_free else values
         for alias in aliases:
             alias.tensor.data = alias.view_of(alias.owner.data)
+        move_attributes(others, self._recipe.device)
         return instance
 
     def _train_plain(self, instance: Instance, rate: float, is_disturbed: bool = False) -> Result:

@@ -36,6 +36,11 @@ class _File:
         self.names = _unpickle(self.path) if self.path.endswith(".pkl") else _execute(self.path)
         self._stamps = {file: _stamp(file) for file in self._modules().values()} | {self.path: stamp}
 
+    def get(self, name: str) -> Any:
+        if name not in self.names:
+            raise Refusal(f"{self.path} does not define '{name}'")
+        return self.names[name]
+
     def is_current(self) -> bool:
         # A function may have imported further neighbours since.
         later = [_stamp(file) for file in self._modules().values() if file not in self._stamps]
@@ -71,9 +76,15 @@ def load(path: str, name: str) -> Any:
             _loaded.forget()
         _loaded = _File(path)
         _loaded.run()
-    if name not in _loaded.names:
-        raise Refusal(f"{path} does not define '{name}'")
-    return _loaded.names[name]
+    return _loaded.get(name)
+
+
+def load_beside(path: str, name: str, undo: contextlib.ExitStack) -> Any:
+    """Like `load`, for a second file. The first stays loaded, and `undo` forgets the second."""
+    file = _File(os.path.abspath(path))
+    undo.callback(file.forget)
+    file.run()
+    return file.get(name)
 
 
 @contextlib.contextmanager

@@ -9,7 +9,7 @@ import mmap
 import os
 import pickle
 import struct
-from typing import Any, Sequence
+from typing import Any, Callable, Sequence
 
 import torch
 from starling._generators import preserved_generators, seed_generators
@@ -48,18 +48,32 @@ class Samples:
         self._has_negative_classes = any(name.startswith("-") for name in classes)
         self._indices = {key: index for index, name in enumerate(classes) for key in (class_key(name), name)}
 
-    def batch(self, rows: Tensor, targets: Tensor, weights: Tensor | None, device: torch.device | None) -> Batch:
-        """Returns some rows of one set. `targets` are those of the first reading, which a Dataset may draw anew."""
+    @property
+    def trains_on_dataset(self) -> bool:
+        return self._sets[0].is_dataset
+
+    def collated(self, rows: list[int]) -> tuple[Any, list[Any] | None]:
+        """Returns the inputs and the labels of some rows of one Dataset."""
+        index = bisect.bisect(self._starts, rows[0]) - 1
+        samples = self._read(index, [row - self._starts[index] for row in rows])
+        return (default_collate([_without_label(sample) for sample in samples]),
+                [_item(sample[-1]) for sample in samples] if self._is_labelled else None)
+
+    def batch(self, rows: Tensor, targets: Tensor, weights: Tensor | None, device: torch.device | None,
+              read_ahead: Callable[[list[int]], Any] = lambda _: None) -> Batch:
+        """Returns some rows of one set.
+
+        Args:
+            targets: those of the first reading, which a Dataset may draw anew.
+            read_ahead: returns the result of `collated`, or None.
+        """
         index = bisect.bisect(self._starts, int(rows[0])) - 1
         stored = self._sets[index]
-        rows = rows - self._starts[index] if index else rows
         labels = None
         if stored.is_dataset:
-            samples = self._read(index, rows.tolist())
-            inputs = default_collate([_without_label(sample) for sample in samples])
-            if self._is_labelled:
-                labels = [_item(sample[-1]) for sample in samples]
+            inputs, labels = read_ahead(rows.tolist()) or self.collated(rows.tolist())
         else:
+            rows = rows - self._starts[index] if index else rows
             inputs = [each.index_select(0, rows) if isinstance(each, Tensor) else _tensor(each[rows.numpy()])
                       for each in stored.inputs]
             if stored.labels is not None:

@@ -10,6 +10,7 @@ import math
 import struct
 import sys
 import warnings
+from typing import Any, Callable
 
 from . import BaseSession, Channel, Refusal, code, remove_openmp_file, texts
 
@@ -24,6 +25,7 @@ from .check import Check
 from .dataset import Samples
 from .instance import Instance, Recipe
 from .objective import Batch
+from .prefetch import Prefetcher, Reader
 from .queued import QueuedTraining
 from .replica import Repeat, Replica
 from .vectors import Vectors
@@ -32,7 +34,7 @@ from .vectors import Vectors
 _REQUEST = struct.Struct(">QiIi")
 _LOSS = struct.Struct(">d")
 _DONE = b"\1"
-_ROW_FEATURE = 1  # as in Java's DatasetFile
+_ROW_FEATURE = 1  # as in Java's DatasetReference
 
 # A lane has one core.
 torch.set_num_threads(1)
@@ -56,6 +58,8 @@ class Session(BaseSession):
         super().__init__(channel)
         self._undo = contextlib.ExitStack()
         self._samples: Samples | None = None
+        self._prefetcher = Prefetcher(self._open_reader)
+        self._undo.callback(lambda: self._prefetcher.close())
         self._has_trained = False
 
     def build(self, argument: bytes) -> str:
@@ -68,7 +72,7 @@ class Session(BaseSession):
         if options.get("device", "cpu") != "cpu":
             devices.prefer_deterministic_kernels(self._undo)
         device = devices.choose(options.get("device", "cpu"), has_learners == "true", self._undo)
-        self._vectors = Vectors(device, self._train_queued)
+        self._vectors = Vectors(device, self._train_queued, lambda request: self._algorithm.call(request))
         autocast = getattr(torch, options["autocast"]) if "autocast" in options else None
         self._recipe = Recipe(name, options.get("loss"), int(features), int(classes), device, autocast)
         self._seed = int(seed)
@@ -112,7 +116,13 @@ class Session(BaseSession):
     def open_dataset(self, argument: bytes) -> None:
         """Takes the samples of the following batches from a file, or from Java if the argument is empty."""
         path, *rest = texts(argument)
-        self._samples = Samples(path, rest[0] == "true", rest[1:]) if path else None
+        self._open_samples = functools.partial(Samples, path, rest[:1] == ["true"], rest[1:])
+        self._samples = self._open_samples() if path else None
+        self._prefetcher.close()
+        self._prefetcher = Prefetcher(self._open_reader)
+
+    def _open_reader(self) -> Reader:
+        return self._open_samples().collated
 
     def train(self, request: bytes) -> bytes | None:
         """Returns the loss, and the indices of the trained tensors that have no gradient."""
@@ -127,17 +137,30 @@ class Session(BaseSession):
     def queue(self, operations: bytes) -> bytes | None:
         return self._vectors.run(operations)
 
+    @functools.cached_property
+    def _algorithm(self) -> Any:
+        # Only such a run needs NumPy.
+        from .hosted_algorithm import HostedAlgorithm
+        return HostedAlgorithm(self.channel, self._vectors, self._undo)
+
     def _train_queued(self, address: int, request: bytearray) -> bytes:
         return _reply(*self._queued.train(address, request))
 
     def _step_on(self, request: bytearray) -> tuple[int, float, list[int]]:
-        """The inputs, the targets and the weights follow the request, since Java is already at a later batch."""
+        """The inputs, the targets and the weights follow the request, since Java is already at a later batch. Then may
+        come the seed and the row numbers of the learner's next batch.
+        """
         seed, learner, rows, is_weighted = _REQUEST.unpack_from(request)
         start = _REQUEST.size
         for memory, values in zip(self.shared, (rows * self._recipe.features, rows, rows)):
             memory[:4 * values] = memoryview(request)[start:start + 4 * values]
             start += 4 * values
-        return learner, *self._replica.train(learner, seed, lambda: self._batch(rows, is_weighted))
+        read_ahead = functools.partial(self._prefetcher.take, learner, seed)
+        result = self._replica.train(learner, seed, lambda: self._batch(rows, is_weighted, read_ahead))
+        if start < len(request) and self._samples is not None and self._samples.trains_on_dataset:
+            next_seed, *next_rows = struct.unpack_from(f"=Q{rows}i", request, start)
+            self._prefetcher.start(learner, next_seed, next_rows)
+        return learner, *result
 
     def _after_reply(self) -> None:
         if self._has_trained:
@@ -187,13 +210,13 @@ class Session(BaseSession):
             raise Refusal("it shares tensors with the first")
         return instance
 
-    def _batch(self, rows: int, is_weighted: bool) -> Batch:
+    def _batch(self, rows: int, is_weighted: bool, read_ahead: Callable[[list[int]], Any] = lambda _: None) -> Batch:
         features, targets = self._rows(rows)
         weights, device = self._weights[:rows] if is_weighted else None, self._recipe.device
         if device is not None:
             targets, weights = targets.to(device), None if weights is None else weights.to(device)
         if self._samples is not None:
-            return self._samples.batch(features[:, _ROW_FEATURE].long(), targets, weights, device)
+            return self._samples.batch(features[:, _ROW_FEATURE].long(), targets, weights, device, read_ahead)
         return Batch((features.detach() if device is None else features.to(device),), targets, weights)
 
 

@@ -11,7 +11,7 @@ from torch import Tensor
 
 from . import Refusal
 from .replica import Repeat, Replica
-from .vectors import BatchFailure, Ranges, Vectors
+from .vectors import Ranges, UserFailure, Vectors
 
 # The learning rate, and the bounds on the loss and on the mean absolute weight. The bounds are NaN if Java checks.
 _LIMITS = struct.Struct(">ddd")
@@ -48,14 +48,16 @@ class QueuedTraining:
         except BaseException as error:
             self._has_failed = True
             self._discard(start)
-            raise BatchFailure() from error
+            raise UserFailure() from error
         self._set_masks(learner, missing)
-        if not math.isnan(loss_bound):
-            if abs(loss) <= loss_bound and not self._is_sane(rate, weight_bound):
-                loss = math.inf
-            if not abs(loss) <= loss_bound or math.isinf(loss):
-                self._discard(start)
-        return loss, missing
+        if math.isnan(loss_bound):
+            return loss, missing
+        if abs(loss) <= loss_bound and not self._is_sane(rate, weight_bound):
+            loss = math.inf
+        if not abs(loss) <= loss_bound or math.isinf(loss):
+            self._discard(start)
+        # Java uses the masks, and counts on short replies while it runs ahead.
+        return loss, []
 
     def _repeated_step(self, start: Tensor, batch: bytearray) -> tuple[int, float, list[int]]:
         while True:

@@ -59,7 +59,8 @@ class ModuleTensors:
             (has_loss and entry.tensor.requires_grad and entry.parameter is not None)
             if entry.name.startswith(LOSS_PREFIX) else entry.parameter is not None or entry.name in persistent)]
         roles = {id(entry.tensor): role for entry in stored if (role := _role(entry))}
-        self._aliases = [] if is_version_1 else self._find_aliases(stored, roles, others)
+        self._others = list(others)
+        self._aliases = [] if is_version_1 else self._find_aliases(stored, roles, self._others)
         aliased = {id(alias.tensor) for alias in self._aliases}
         stored = [entry for entry in stored if id(entry.tensor) not in aliased]
         rest = [] if is_version_1 else [entry for entry in stored if id(entry.tensor) not in roles]
@@ -100,6 +101,7 @@ class ModuleTensors:
         for identity, (tensor, values) in self._originals.items():
             # Assigning to data keeps the tensor's identity, and so its hooks, its ties and its own version counter.
             tensor.data = views[identity] if identity in views else converted(values, device)
+        move_attributes(self._others, device)
         self._bound = [(self._originals[identity][0], view) for identity, view in views.items()]
         self._tensors = [tensor for tensor, _ in self._bound]
         self._signature = self._current_signature()
@@ -226,6 +228,13 @@ class ModuleTensors:
 def converted(values: Tensor, device: torch.device | None) -> Tensor:
     """Moves values to the device, and gives floats the type of θ."""
     return values.to(device or "cpu", _type_in_use(values))
+
+
+def move_attributes(tensors: Iterable[Tensor], device: torch.device | None) -> None:
+    """Moves what `module.to` leaves behind. A module that was on a GPU arrives with all its tensors on the CPU."""
+    for tensor in tensors:
+        if is_dense(tensor) and tensor.device != torch.device(device or "cpu"):
+            tensor.data = tensor.data.to(device or "cpu")
 
 
 def _type_in_use(tensor: Tensor) -> torch.dtype:

@@ -49,11 +49,12 @@ _OPERATIONS: list[tuple[int, int, Any]] = [
     (1, 0, "_absolute_sum"),
     (0, 0, "_select"),
     (1, 0, "_train"),
+    (0, 0, "_call"),
 ]
 _ARGUMENTS = [struct.Struct(f"={addresses}q{floats}f") for addresses, floats, _ in _OPERATIONS]
 
 
-class BatchFailure(Exception):
+class UserFailure(Exception):
     """The user's code has raised the cause of this, and the vectors are still intact."""
 
 
@@ -65,10 +66,16 @@ class Vectors:
             of the others.
     """
 
-    def __init__(self, device: torch.device | None, train: Callable[[int, bytearray], bytes]) -> None:
-        """`train` gets the address of θ and a batch, and returns the reply."""
+    def __init__(self, device: torch.device | None, train: Callable[[int, bytearray], bytes],
+                 call: Callable[[bytearray], bytes]) -> None:
+        """Both functions return the reply.
+
+        Args:
+            train: gets the address of θ and a batch.
+            call: gets a request for a user's algorithm, and may call `run` again.
+        """
         self.masks: dict[int, Ranges] = {}
-        self._device, self._train_at = device, train
+        self._device, self._train_at, self._call_algorithm = device, train, call
         self._vectors: dict[int, Tensor] = {}
         self._mask: Ranges | None = None
         self._is_broken = False
@@ -85,15 +92,15 @@ class Vectors:
         return self._vectors[number][offset:offset + count]
 
     def run(self, request: bytes) -> bytes | None:
-        """Returns the result of the last operation."""
+        """Returns the result of the last operation, which is the only one that may have any."""
         if self._is_broken:
             raise Refusal("an earlier operation on the device has failed")
         self._request, self._at = memoryview(request), 0
         result = None
         try:
-            while self._at < len(request):
+            while result is None and self._at < len(request):
                 result = self._run_next()
-        except BatchFailure as failure:
+        except UserFailure as failure:
             raise failure.__cause__ or failure from None
         except BaseException:
             self._is_broken = True
@@ -152,3 +159,6 @@ class Vectors:
 
     def _train(self, size: int, address: int) -> bytes:
         return self._train_at(address, self._payload(size))
+
+    def _call(self, size: int) -> bytes:
+        return self._call_algorithm(self._payload(size))

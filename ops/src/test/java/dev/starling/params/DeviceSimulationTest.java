@@ -45,6 +45,8 @@ class DeviceSimulationTest {
   private static final long SEED = Long.getLong("starling.fuzz.seed", 1);
   private static final String MODELS =
       "python:" + Path.of("python/tests/device_models.py").toAbsolutePath() + ":";
+  private static final String RULES =
+      "algorithm.name=python:" + Path.of("python/tests/device_rules.py").toAbsolutePath() + ":";
   private static final String ON_DEVICE = "?device=cpu:0";
   private static final int LEARNERS = 16;
   private static final int UPDATES = 20;
@@ -106,6 +108,20 @@ class DeviceSimulationTest {
 
     waiting.requireSameAs(new Simulation("normalized", keys));
     assertThat(waiting.note).get().asString().contains("makes each step wait for the device");
+  }
+
+  @Test
+  void shouldGiveAPythonAlgorithmTensorsWithoutFetchingAParameter() {
+    Simulation onArrays = new Simulation("plain", RULES + "OnArrays");
+
+    Simulation onDevice = new Simulation("plain" + ON_DEVICE, RULES + "OnTensors");
+
+    onDevice.requireSameAs(onArrays);
+    assertThat(onDevice.traffic.readBytes()).isZero();
+    new Simulation("plain", RULES + "OnTensors").requireSameAs(onArrays);
+    new Simulation("plain" + ON_DEVICE, RULES + "OnArrays").requireSameAs(onArrays);
+    assertThatThrownBy(() -> new Simulation("plain" + ON_DEVICE, RULES + "Keeps"))
+        .hasMessageContaining("message.clone()");
   }
 
   @Test

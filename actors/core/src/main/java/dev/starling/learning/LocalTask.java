@@ -68,7 +68,11 @@ public interface LocalTask {
    */
   default void beforeStep(long step, boolean decouplesDecay) {}
 
-  /** Announces the learning rate of that step, by which a device tells if it would diverge. */
+  /**
+   * Announces the learning rate of that step, by which a device tells if it would diverge.
+   *
+   * @param rate 0 if the step does not grow with the gradient, as under Adam
+   */
   default void expectRate(double rate) {}
 
   /**

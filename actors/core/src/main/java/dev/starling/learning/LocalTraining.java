@@ -33,6 +33,7 @@ final class LocalTraining implements AutoCloseable {
    */
   private final boolean decouplesDecay;
 
+  private final boolean isAdam;
   private final Averaging averaging;
 
   private final DriftCorrection correction;
@@ -68,6 +69,7 @@ final class LocalTraining implements AutoCloseable {
     this.averaging = averaging;
     schedule = settings.schedule();
     decouplesDecay = settings.rule() != OptimizerSettings.Rule.SGD;
+    isAdam = settings.rule() == OptimizerSettings.Rule.ADAM;
     this.scale = scale;
     scheduledRate = schedule.initialRate();
     correction = new DriftCorrection(task.parameters(), task.runningStatistics(), scheduledRate);
@@ -118,7 +120,7 @@ final class LocalTraining implements AutoCloseable {
     task.beforeStep(step, decouplesDecay);
     ParameterVector point = averaging.beginStep(theta);
     double rate = stepSize * averaging.stepFactor();
-    task.expectRate(rate);
+    task.expectRate(isAdam ? 0 : rate);
     double loss = task.nextBatch(point, order);
     lastLoss = loss;
     if (guard.isSane(loss)) {

@@ -2,6 +2,7 @@ package dev.starling.params;
 
 import dev.starling.params.DeviceQueue.Operation;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -47,6 +48,8 @@ public final class Device implements Arithmetic {
    */
   public record Traffic(long waits, long readBytes) {}
 
+  private static final ScopedValue<Device> ALLOCATING = ScopedValue.newInstance();
+
   private final DeviceQueue queue;
   private final boolean guardsVectors;
   private int vectors;
@@ -85,8 +88,27 @@ public final class Device implements Arithmetic {
     }
   }
 
-  synchronized DeviceCopy newCopy(long hostAddress, int length) {
-    return new DeviceCopy(this, queue, ++vectors, hostAddress, length);
+  /**
+   * Runs a constructor that belongs to this device. If the device {@link #guardsVectors}, the new
+   * vectors are placed here, and exist when this returns.
+   *
+   * @throws RuntimeException the link's failure, if they do not fit
+   */
+  public <T> T allocating(Supplier<T> constructor) {
+    T made = ScopedValue.where(ALLOCATING, this).call(constructor::get);
+    return afterQueue(() -> made);
+  }
+
+  /** Returns the device for which the calling thread is {@link #allocating}. */
+  public static Optional<Device> current() {
+    return ALLOCATING.isBound() ? Optional.of(ALLOCATING.get()) : Optional.empty();
+  }
+
+  /**
+   * @param hasValues whether the JVM's memory is initialized; otherwise the vector has zeros
+   */
+  synchronized DeviceCopy newCopy(long hostAddress, int length, boolean hasValues) {
+    return new DeviceCopy(this, queue, ++vectors, hostAddress, length, hasValues);
   }
 
   /** Returns the address of a vector that the process is about to change by other means. */
@@ -110,6 +132,11 @@ public final class Device implements Arithmetic {
     synchronized (this) {
       return queue.begin(Operation.TRAIN, batch.length).at(address).payload(batch).flush();
     }
+  }
+
+  /** Queues a request for a user's algorithm in the process, which may change lent vectors. */
+  public synchronized Result call(byte[] request) {
+    return queue.begin(Operation.CALL, request.length).payload(request).flush();
   }
 
   /**

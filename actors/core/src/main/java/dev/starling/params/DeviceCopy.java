@@ -27,26 +27,16 @@ final class DeviceCopy {
 
   private final BitSet outdatedOnHost = new BitSet();
   private final BitSet outdatedOnDevice = new BitSet();
+  private boolean hasLostValues;
 
-  DeviceCopy(Device device, DeviceQueue queue, int number, long hostAddress, int length) {
+  DeviceCopy(Device device, DeviceQueue queue, int number, long hostAddress, int length, boolean hasValues) {
     this.device = device;
     this.queue = queue;
     this.hostAddress = hostAddress;
     this.length = length;
     address = (long) number << Integer.SIZE;
     queue.begin(Operation.ALLOCATE, length).at(address);
-    // A new vector on the device has zeros, as most have in the JVM when they move.
-    for (int block = 0; block < Math.ceilDiv(length, BLOCK); block++) {
-      outdatedOnDevice.set(block, !isZero(block * BLOCK, Math.min(BLOCK, length - block * BLOCK)));
-    }
-  }
-
-  private boolean isZero(int offset, int count) {
-    int bits = 0;
-    for (int i = 0; i < count && bits == 0; i++) {
-      bits = UnsafeApi.getInt(hostAddress + ((long) offset + i) * Float.BYTES);
-    }
-    return bits == 0;
+    (hasValues ? outdatedOnDevice : outdatedOnHost).set(0, Math.ceilDiv(length, BLOCK));
   }
 
   Device device() {
@@ -74,6 +64,22 @@ final class DeviceCopy {
     }
   }
 
+  /** Returns whether the JVM has changed a range since the device has last seen it. */
+  boolean isNewerOnHost(int offset, int count) {
+    synchronized (device) {
+      int first = outdatedOnDevice.nextSetBit(offset / BLOCK);
+      return first >= 0 && first < Math.ceilDiv(offset + count, BLOCK);
+    }
+  }
+
+  /** Makes all values current in the JVM's memory, and returns whether none is lost. */
+  boolean fetchAll() {
+    synchronized (device) {
+      onHost(0, length, false);
+      return !hasLostValues;
+    }
+  }
+
   private void update(BitSet outdated, int offset, int count, boolean isUpload) {
     int end = count == 0 ? 0 : Math.ceilDiv(offset + count, BLOCK);
     int first = outdated.nextSetBit(offset / BLOCK);
@@ -97,6 +103,7 @@ final class DeviceCopy {
       DeviceQueue.copy(values, onHost);
       device.countRead(count);
     } else {
+      hasLostValues = true;
       // All bits set are a NaN.
       UnsafeApi.setMemory(onHost, (long) count * Float.BYTES, (byte) -1);
     }

@@ -40,7 +40,8 @@ final class DeviceQueue {
     DOT,
     ABSOLUTE_SUM,
     MASK,
-    TRAIN
+    TRAIN,
+    CALL
   }
 
   private final Device device;

@@ -73,9 +73,9 @@ public final class Kernels {
    */
   public static boolean isSane(ParameterView values, float bound) {
     boolean isKnown =
-        values.device() == null
-            ? ShortVectors.areFarBelow(values.address(), values.length(), bound)
-            : values.isGuarded();
+        values.isCurrentOnDevice()
+            ? values.isGuarded()
+            : ShortVectors.areFarBelow(values.address(), values.length(), bound);
     return isKnown || absoluteSum(values) <= bound;
   }
 
@@ -83,9 +83,9 @@ public final class Kernels {
   public static float absoluteSum(ParameterView values) {
     Device device = values.device();
     int length = values.length();
-    return device == null
-        ? cblas_sasum(length, values.cursor(), 1)
-        : device.absoluteSum(length, device.source(values, 0, length));
+    return values.isCurrentOnDevice()
+        ? device.absoluteSum(length, device.source(values, 0, length))
+        : cblas_sasum(length, values.cursor(), 1);
   }
 
   /** Applies {@link #isSane(ParameterView, float)} to a whole vector. */

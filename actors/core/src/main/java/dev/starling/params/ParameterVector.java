@@ -70,7 +70,13 @@ public final class ParameterVector implements AutoCloseable {
     block = new NativeBlock(Math.max(Float.BYTES, bytes()));
     address = block.address();
     LIVE_BYTES.addAndGet(bytes());
-    fill(0);
+    Device device = Device.current().filter(Device::guardsVectors).orElse(null);
+    if (device == null) {
+      fill(0);
+    } else {
+      // Untouched pages of the block take no memory.
+      deviceCopy = device.newCopy(address, length, false);
+    }
   }
 
   private ParameterVector(ByteBuffer memory) {
@@ -323,11 +329,26 @@ public final class ParameterVector implements AutoCloseable {
   }
 
   /**
-   * Returns whether the values have ended with the process of their {@link Device}, after waiting
-   * for its queue. Internal to Starling.
+   * Returns whether the vector's {@link Device} has ended, after waiting for its queue.
+   * Internal to Starling.
    */
   public boolean isLost() {
     return isOnDevice() && device().isLost();
+  }
+
+  /**
+   * Copies the values from their {@link Device}, if any, so that reading them needs it no more until
+   * they change. Internal to Starling.
+   *
+   * @return false if values are lost
+   */
+  public boolean fetch() {
+    return !isOnDevice() || whole.deviceCopy.fetchAll();
+  }
+
+  /** Returns whether the device has the latest values of a range, and the JVM has written none. */
+  boolean isCurrentOnDevice(int offset, int count) {
+    return isOnDevice() && !whole.deviceCopy.isNewerOnHost(offsetInWhole + offset, count);
   }
 
   /** Returns null if the values are only in the JVM. */
@@ -345,7 +366,7 @@ public final class ParameterVector implements AutoCloseable {
     whole.requireOpen();
     rawAddress(offset, count);
     if (whole.deviceCopy == null) {
-      whole.deviceCopy = device.newCopy(whole.address, whole.length);
+      whole.deviceCopy = device.newCopy(whole.address, whole.length, true);
     }
     return whole.deviceCopy.onDevice(offsetInWhole + offset, count, isWritten);
   }

@@ -64,7 +64,12 @@ public final class ParameterView {
 
   /** Returns whether the values are on a device that keeps them finite, and need no check. */
   public boolean isGuarded() {
-    return device() != null && device().guardsVectors();
+    return isCurrentOnDevice() && device().guardsVectors();
+  }
+
+  /** Returns false for what the JVM has written, such as a decoded frame. */
+  boolean isCurrentOnDevice() {
+    return vector != null && vector.isCurrentOnDevice(offsetInVector, length);
   }
 
   /** Returns the number of float32 values. */

@@ -10,4 +10,7 @@ import java.util.List;
  * @param isLabelled whether the samples end with a label
  * @param classes the classes of the model, whose indices the labels get; empty for regression
  */
-public record DatasetReference(Path file, boolean isLabelled, List<String> classes) {}
+public record DatasetReference(Path file, boolean isLabelled, List<String> classes) {
+  /** The feature that has a sample's row number, as in the worker. */
+  public static final int ROW_FEATURE = 1;
+}

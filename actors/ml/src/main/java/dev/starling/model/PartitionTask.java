@@ -1,6 +1,7 @@
 package dev.starling.model;
 
 import dev.starling.data.DataSet;
+import dev.starling.data.DatasetReference;
 import dev.starling.learning.LocalTask;
 import dev.starling.learning.mixing.FirstDraws;
 import dev.starling.params.LayerRange;
@@ -181,6 +182,9 @@ public final class PartitionTask implements LocalTask {
     } else {
       ((Network) model).beforeBatch(random, regularization.value());
     }
+    if (torch != null && torch.queuesBatches()) {
+      torch.expectNext(nextRows(), RandomStream.restored(random.state()));
+    }
     own.putBack(theta);
     double loss =
         torch == null
@@ -191,6 +195,15 @@ public final class PartitionTask implements LocalTask {
       regularization.observe(loss);
     }
     return loss;
+  }
+
+  /** Returns the next batch's rows in its {@code dataset:} file; none if a shuffle comes first. */
+  private int[] nextRows() {
+    return train.dataset() == null || order.length - next < batchSize
+        ? new int[0]
+        : Arrays.stream(order, next, next + batchSize)
+            .map(row -> (int) train.feature(row, DatasetReference.ROW_FEATURE))
+            .toArray();
   }
 
   @Override

@@ -60,6 +60,8 @@ public final class TorchModel implements LibraryModel {
   private final ParameterVector predictions;
   private final byte[] request = new byte[REQUEST_BYTES];
   private long seed;
+  private int[] nextRows = {};
+  private long nextSeed;
   private int learner;
   private int addedLearners;
   private TensorMask withGradient = TensorMask.ALL;
@@ -105,9 +107,8 @@ public final class TorchModel implements LibraryModel {
     untrained = layout.ranges(role -> role != Role.TRAINED);
     statistics = layout.indices(role -> role.isRunningStatistic() || role == Role.BUFFER);
     variances = layout.indices(role -> role == Role.VARIANCE);
-    parameters =
-        device == null ? share(layout.length()) : ParameterVector.allocate(layout.length());
-    gradients = device == null ? share(layout.length()) : ParameterVector.allocate(layout.length());
+    parameters = newVector();
+    gradients = newVector();
     inputs = share((long) maxBatch * features);
     targets = share(maxBatch);
     weights = share(maxBatch);
@@ -119,6 +120,12 @@ public final class TorchModel implements LibraryModel {
                 .mapToObj(Long::toString)
                 .toArray(String[]::new);
     calling(() -> worker.setUp("bind", vectors));
+  }
+
+  private ParameterVector newVector() {
+    return device == null
+        ? share(layout.length())
+        : device.allocating(() -> ParameterVector.allocate(layout.length()));
   }
 
   /** Runs calls that may use {@link #parameters}. A worker that holds vectors has no substitute. */
@@ -135,6 +142,14 @@ public final class TorchModel implements LibraryModel {
       parameters.copyFrom(theta);
       device.afterQueue(() -> null);
     }
+  }
+
+  /**
+   * Runs a constructor under {@link Device#allocating}. If learners queue their batches, their
+   * vectors then take no memory in the JVM, and a lack of memory shows before training.
+   */
+  public <T> T allocating(Supplier<T> constructor) {
+    return device == null ? constructor.get() : device.allocating(constructor);
   }
 
   /** Returns the device that holds the vectors; empty if they are in the JVM. */
@@ -262,6 +277,17 @@ public final class TorchModel implements LibraryModel {
     return loss;
   }
 
+  /**
+   * Lets the worker read the selected learner's next batch ahead.
+   *
+   * @param rows the row numbers in the {@code dataset:} file; empty if they are not known
+   * @param random what {@link #beforeBatch} will get then
+   */
+  void expectNext(int[] rows, RandomStream random) {
+    nextRows = rows;
+    nextSeed = random.nextLong();
+  }
+
   /** Returns whether learners should use {@link #queueBatch}. */
   boolean queuesBatches() {
     return guard.isPresent();
@@ -279,9 +305,10 @@ public final class TorchModel implements LibraryModel {
       calling(() -> open(batch.dataset()));
     }
     int values = batch.rows() * batch.width();
+    int nextBytes = nextRows.length == 0 ? 0 : Long.BYTES + nextRows.length * Integer.BYTES;
     ByteBuffer out =
         ByteBuffer.allocate(
-            3 * Double.BYTES + REQUEST_BYTES + (values + 2 * batch.rows()) * Float.BYTES);
+            3 * Double.BYTES + REQUEST_BYTES + (values + 2 * batch.rows()) * Float.BYTES + nextBytes);
     out.putDouble(rate);
     out.putDouble(guard.map(DivergenceSettings::lossBound).orElse(Double.NaN));
     out.putDouble(guard.map(DivergenceSettings::parameterBound).orElse(Double.NaN));
@@ -293,6 +320,9 @@ public final class TorchModel implements LibraryModel {
     }
     for (int row = 0; row < batch.rows(); row++) {
       out.putFloat(batch.weight(row));
+    }
+    if (nextBytes > 0) {
+      out.putLong(nextSeed).asIntBuffer().put(nextRows);
     }
     device.adopt(theta);
     device.lend(parameters);

@@ -448,13 +448,16 @@ public final class RunAssembly {
 
   /** Returns a workspace for a thread that hosts the run's learners, with their device. */
   public Workspace newLearnersWorkspace() {
-    DataSet train = data.train();
-    ModelSpec spec =
-        model instanceof TorchSpec module
-            ? module.forLearners(DeviceUse.guard(description))
-            : model;
+    if (!(model instanceof TorchSpec module && module.usesDevice())) {
+      return newWorkspace();
+    }
     return new Workspace(
-        spec, train.features(), train.classes(), description.steps().batch(), classWeights);
+        module.forLearners(DeviceUse.guard(description)),
+        data.train().features(),
+        data.train().classes(),
+        description.steps().batch(),
+        Workspace.EVALUATION_ROWS_ON_DEVICE,
+        classWeights);
   }
 
   /**
@@ -632,14 +635,14 @@ public final class RunAssembly {
 
   private Learner learner(
       int id, int incarnation, LearnerSettings settings, LocalTask task, Workspace workspace) {
-    return new Learner(
+    return workspace.create(() -> new Learner(
         id,
         settings,
         tasks.apply(task),
         topology,
         description.seed(),
         incarnation,
-        workspace.sharedParts());
+        workspace.sharedParts()));
   }
 
   /** Creates a single learner on the whole training set, for the centralised baseline. */

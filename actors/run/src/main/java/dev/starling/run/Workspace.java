@@ -12,6 +12,7 @@ import dev.starling.model.ModelSpec;
 import dev.starling.model.ScoreAccumulator;
 import dev.starling.model.TorchModel;
 import dev.starling.params.ParameterVector;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
 /**
@@ -21,6 +22,9 @@ import org.agrona.CloseHelper;
  */
 public final class Workspace implements AutoCloseable {
   static final int EVALUATION_ROWS = 256;
+
+  /** On a GPU, a batch of 256 takes little longer than starting its kernels. */
+  static final int EVALUATION_ROWS_ON_DEVICE = 1024;
 
   private final int batchSize;
   private final Model model;
@@ -41,10 +45,7 @@ public final class Workspace implements AutoCloseable {
    */
   Workspace(ModelSpec spec, int features, int classes, int batchSize, float[] classWeights) {
     this(spec, features, classes, batchSize, EVALUATION_ROWS, classWeights);
-    gradient =
-        model instanceof TorchModel torch
-            ? torch.sharedGradient()
-            : ParameterVector.allocate(model.parameters());
+    gradient();
   }
 
   /**
@@ -85,13 +86,21 @@ public final class Workspace implements AutoCloseable {
         : Double.NaN;
   }
 
+  /** Runs the constructor of a learner, or of anything else that computes with its vectors. */
+  public <T> T create(Supplier<T> constructor) {
+    return model instanceof TorchModel torch ? torch.allocating(constructor) : constructor.get();
+  }
+
   Model model() {
     return model;
   }
 
   ParameterVector gradient() {
     if (gradient == null) {
-      gradient = ParameterVector.allocate(model.parameters());
+      gradient =
+          model instanceof TorchModel torch
+              ? torch.sharedGradient()
+              : ParameterVector.allocate(model.parameters());
     }
     return gradient;
   }

@@ -58,7 +58,9 @@ final class EvaluationRound implements Runnable {
       return;
     }
     try {
-      if (next.learner().state() != LearnerState.CLOSED && !next.learner().model().isLost()) {
+      Learner learner = next.learner();
+      if (learner.state() != LearnerState.CLOSED
+          && (!learner.model().isLost() || run.keepsModel(learner))) {
         score(next);
       }
       onScored.run();

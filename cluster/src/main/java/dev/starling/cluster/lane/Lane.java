@@ -420,7 +420,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   }
 
   private static boolean isLost(Learner learner) {
-    return learner.model().isLost();
+    return !learner.model().fetch();
   }
 
   /**

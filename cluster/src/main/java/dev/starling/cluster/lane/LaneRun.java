@@ -450,6 +450,19 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     checkpoints.stop();
     long nowNs = laneClock.nanoTime();
     slots.forEach(slot -> slot.stopClocks(nowNs));
+    // The final models then outlast a worker that dies in their evaluation.
+    slots.forEach(slot -> keepsModel(slot.learner()));
+  }
+
+  /** Fetches a model from its device, and fails the run if it has ended with that. */
+  boolean keepsModel(Learner learner) {
+    if (learner.state() == LearnerState.CLOSED || learner.model().fetch()) {
+      return true;
+    }
+    if (!hasFailed) {
+      fail(learner.id(), new IllegalStateException("the worker that held its model has ended"));
+    }
+    return false;
   }
 
   /**

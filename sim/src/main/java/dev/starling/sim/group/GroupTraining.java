@@ -105,6 +105,7 @@ public final class GroupTraining {
     trainers.forEach(trainer -> trainer.member.join(TIMEOUT_NS, trainer::begin));
     sampleStaleness();
     group.runUntil(() -> finished == members, Long.MAX_VALUE);
+    trainers.forEach(trainer -> trainer.task.onClosed());
     long steps = trainers.stream().mapToLong(trainer -> trainer.member.steps()).sum();
     theta.copyFrom(trainers.get(0).parameters);
     Evaluation score = workspace.evaluate(theta, assembly.data().test());

@@ -60,7 +60,7 @@ final class PythonAlgorithm
     session = PythonSession.join(type, parameters);
     ByteBuffer request = ByteBuffer.wrap(String.join("\0", fields).getBytes(UTF_8));
     try {
-      session.worker().setUpWith(key, () -> callOnce("create", request));
+      session.host().setUpWith(key, () -> callOnce("create", request));
     } catch (RuntimeException failure) {
       close();
       throw failure;
@@ -194,7 +194,7 @@ final class PythonAlgorithm
   private void change(
       ParameterVector model, ParameterVector operand, String method, ByteBuffer request) {
     session
-        .worker()
+        .host()
         .retrying(() -> {
           session.vector(0).copyFrom(model);
           if (operand != null) {
@@ -206,12 +206,12 @@ final class PythonAlgorithm
   }
 
   private ByteBuffer call(String method, ByteBuffer request) {
-    return session.worker().retrying(() -> callOnce(method, request));
+    return session.host().retrying(() -> callOnce(method, request));
   }
 
   @SuppressWarnings("ByteBufferBackingArray") // Every request fills an array of its own.
   private ByteBuffer callOnce(String method, ByteBuffer request) {
-    ByteBuffer reply = afterKind(session.worker().converse(method, request.array(), this::answer));
+    ByteBuffer reply = afterKind(session.host().converse(method, request.array(), this::answer));
     for (int records = reply.getInt(); records > 0; records--) {
       context.record(type.metrics().get(reply.getInt()), reply.getDouble());
     }

@@ -17,7 +17,7 @@ import java.util.Set;
 /**
  * The declaration of a user's algorithm in Python.
  *
- * @param methods the Python names of the methods that the class overrides
+ * @param methods the Python names of the methods that the class overrides, and {@code tensors} if it sets that
  * @param metrics in the order by which Python numbers them
  * @param modifiedMs the modification time of the file and of the neighbours that it imports
  */
@@ -71,6 +71,11 @@ record PythonClass(
       }
     }
     return new PythonClass(code, Timing.valueOf(lines[0]), methods, settings, metrics, modifiedMs);
+  }
+
+  /** Returns whether the class asks for PyTorch tensors instead of NumPy arrays. */
+  boolean takesTensors() {
+    return methods.contains("tensors");
   }
 
   /** Returns whether a file has changed, as it may between two runs of one JVM. */

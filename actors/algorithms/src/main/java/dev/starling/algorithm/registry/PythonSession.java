@@ -1,12 +1,15 @@
 package dev.starling.algorithm.registry;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.starling.params.Device;
 import dev.starling.params.ParameterVector;
 import dev.starling.python.PythonException;
 import dev.starling.python.PythonWorker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /**
  * The Python worker and the shared vectors that the {@link PythonAlgorithm}s created by one thread
@@ -16,12 +19,16 @@ final class PythonSession {
   private static final Map<Key, PythonSession> OPEN = new HashMap<>();
 
   private final Key key;
-  private final PythonWorker worker = PythonWorker.acquire(PythonClass.ROLE);
+  private final AlgorithmHost host;
   private List<ParameterVector> vectors;
   private int users;
 
   private PythonSession(Key key) {
     this.key = key;
+    host =
+        key.device().isPresent()
+            ? new AlgorithmHost.OnDevice(key.device().get())
+            : new AlgorithmHost.InOwnWorker(PythonWorker.acquire(PythonClass.ROLE));
   }
 
   /** Returns this thread's session for a class and a model's length; call {@link #leave} once. */
@@ -29,28 +36,25 @@ final class PythonSession {
     synchronized (OPEN) {
       PythonSession session =
           OPEN.computeIfAbsent(
-              new Key(Thread.currentThread(), type, parameters), PythonSession::new);
+              new Key(Thread.currentThread(), type, parameters, Device.current().filter(_ -> type.takesTensors())), PythonSession::new);
       session.users++;
       return session;
     }
   }
 
-  /** Returns the worker. The first call waits until it has loaded the class. */
-  PythonWorker worker() {
+  /** Returns the class's process. The first call waits until it has loaded the class. */
+  AlgorithmHost host() {
     if (vectors == null) {
-      worker.setUpWith(this, () -> PythonClass.load(key.type().code(), worker));
-      worker.requireSameCode();
-      int bytes = Math.multiplyExact(key.parameters(), Float.BYTES);
-      vectors = Stream.generate(() -> ParameterVector.over(worker.share(bytes))).limit(4).toList();
+      vectors = host.open(key.type().code(), key.parameters(), 4);
     }
-    return worker;
+    return host;
   }
 
   /** Ends a learner's instance. */
   void remove(long instance) {
-    worker.forget(instance);
+    host.forget(instance);
     try {
-      worker.call("remove", Long.toString(instance));
+      host.converse("remove", Long.toString(instance).getBytes(UTF_8), _ -> Optional.empty());
     } catch (PythonException reportedBefore) {
       // The constructor has failed, or the worker or the run has ended.
     }
@@ -68,10 +72,10 @@ final class PythonSession {
     synchronized (OPEN) {
       if (--users == 0) {
         OPEN.remove(key);
-        worker.close();
+        host.close();
       }
     }
   }
 
-  private record Key(Thread thread, PythonClass type, int parameters) {}
+  private record Key(Thread thread, PythonClass type, int parameters, Optional<Device> device) {}
 }

@@ -63,6 +63,8 @@ final class ExchangeContext implements AutoCloseable {
     sliceValues =
         Math.min(MachineExchange.MAX_SLICE, Math.max(least, (parameters + SLICES - 1) / SLICES));
     values = ParameterVector.allocate(Math.min(parameters, MachineExchange.MAX_SLICE));
+    // Peers' values pass through it, which a device would take for checked.
+    values.address();
     encoded = ParameterVector.allocate(SliceQuantizer.words(values.length(), Float.SIZE) + 2);
     mean = new MachineMean(model);
     stepsAtLastMove = steps();

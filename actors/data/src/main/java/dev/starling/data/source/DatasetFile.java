@@ -33,9 +33,6 @@ import tools.jackson.databind.json.JsonMapper;
  * ranges} sorts, and its row number. Nothing is scaled.
  */
 final class DatasetFile {
-  /** The feature that holds a sample's row number in the file. */
-  static final int ROW_FEATURE = 1;
-
   private static final List<FeatureColumn> COLUMNS =
       List.of(
           FeatureColumn.ofNumbers("first value of the sample", 0, Scale.NONE),
@@ -214,7 +211,7 @@ final class DatasetFile {
     float[] features = new float[2 * rows.length];
     for (int i = 0; i < rows.length; i++) {
       features[2 * i] = values.get(2 * rows[i]);
-      features[2 * i + ROW_FEATURE] = rows[i];
+      features[2 * i + DatasetReference.ROW_FEATURE] = rows[i];
     }
     return new DataSet(source.path().getFileName() + set, 2, classes.size(), features, targets)
         .withDataset(new DatasetReference(source.path().toAbsolutePath(), target != null, classes));

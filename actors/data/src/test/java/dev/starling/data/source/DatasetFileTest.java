@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
+import dev.starling.data.DatasetReference;
 import dev.starling.data.DataSplit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -113,7 +114,7 @@ class DatasetFileTest {
 
   private static List<Integer> rowsOf(DataSet set) {
     return IntStream.range(0, set.size())
-        .mapToObj(row -> (int) set.feature(row, DatasetFile.ROW_FEATURE))
+        .mapToObj(row -> (int) set.feature(row, DatasetReference.ROW_FEATURE))
         .toList();
   }
 }
