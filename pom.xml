@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.starling</groupId>
   <artifactId>starling</artifactId>
-  <version>0.8.0</version>
+  <version>0.9.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Starling</name>
   <description>Asynchronous gossip learning on the JVM, with measured staleness and controlled gossip capacity.</description>

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("concurrent")
 class ExampleProjectIT {
   private static final long TIMEOUT_SECONDS = 300;
-  private static final String VERSION = "0.8.0";
+  private static final String VERSION = "0.9.0-SNAPSHOT";
 
   @TempDir private Path folder;
 
