@@ -100,7 +100,8 @@ final class Scoring {
     long steps = cluster.counters().get(LearnerCounter.STEPS);
     long interval = Math.min(steps / 2, TRAINED_PER_SCORED * stepsPerEvaluation);
     dueSteps = stepsPerEvaluation == 0 ? 0 : steps + Math.max(stepsPerEvaluation, interval);
-    try (ModelDistance disagreement = workspace.create(() -> new ModelDistance(workspace.parameters()))) {
+    try (ModelDistance disagreement =
+        workspace.create(() -> new ModelDistance(workspace.parameters()))) {
       return score(disagreement);
     }
   }

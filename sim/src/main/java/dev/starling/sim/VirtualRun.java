@@ -144,7 +144,8 @@ public final class VirtualRun {
     }
     cluster.stop();
     scoring.restoreBestModels(exit);
-    try (ModelDistance disagreement = workspace.create(() -> new ModelDistance(workspace.parameters()))) {
+    try (ModelDistance disagreement =
+        workspace.create(() -> new ModelDistance(workspace.parameters()))) {
       return outcome(exit, disagreement);
     }
   }

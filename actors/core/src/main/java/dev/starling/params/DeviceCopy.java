@@ -29,7 +29,13 @@ final class DeviceCopy {
   private final BitSet outdatedOnDevice = new BitSet();
   private boolean hasLostValues;
 
-  DeviceCopy(Device device, DeviceQueue queue, int number, long hostAddress, int length, boolean hasValues) {
+  DeviceCopy(
+      Device device,
+      DeviceQueue queue,
+      int number,
+      long hostAddress,
+      int length,
+      boolean hasValues) {
     this.device = device;
     this.queue = queue;
     this.hostAddress = hostAddress;

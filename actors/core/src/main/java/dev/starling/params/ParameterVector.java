@@ -329,16 +329,16 @@ public final class ParameterVector implements AutoCloseable {
   }
 
   /**
-   * Returns whether the vector's {@link Device} has ended, after waiting for its queue.
-   * Internal to Starling.
+   * Returns whether the vector's {@link Device} has ended, after waiting for its queue. Internal to
+   * Starling.
    */
   public boolean isLost() {
     return isOnDevice() && device().isLost();
   }
 
   /**
-   * Copies the values from their {@link Device}, if any, so that reading them needs it no more until
-   * they change. Internal to Starling.
+   * Copies the values from their {@link Device}, if any, so that reading them needs it no more
+   * until they change. Internal to Starling.
    *
    * @return false if values are lost
    */

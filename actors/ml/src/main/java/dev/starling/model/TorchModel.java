@@ -308,7 +308,10 @@ public final class TorchModel implements LibraryModel {
     int nextBytes = nextRows.length == 0 ? 0 : Long.BYTES + nextRows.length * Integer.BYTES;
     ByteBuffer out =
         ByteBuffer.allocate(
-            3 * Double.BYTES + REQUEST_BYTES + (values + 2 * batch.rows()) * Float.BYTES + nextBytes);
+            3 * Double.BYTES
+                + REQUEST_BYTES
+                + (values + 2 * batch.rows()) * Float.BYTES
+                + nextBytes);
     out.putDouble(rate);
     out.putDouble(guard.map(DivergenceSettings::lossBound).orElse(Double.NaN));
     out.putDouble(guard.map(DivergenceSettings::parameterBound).orElse(Double.NaN));

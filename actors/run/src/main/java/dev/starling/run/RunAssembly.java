@@ -635,14 +635,15 @@ public final class RunAssembly {
 
   private Learner learner(
       int id, int incarnation, LearnerSettings settings, LocalTask task, Workspace workspace) {
-    return workspace.create(() -> new Learner(
-        id,
-        settings,
-        tasks.apply(task),
-        topology,
-        description.seed(),
-        incarnation,
-        workspace.sharedParts()));
+    return workspace.create(() ->
+        new Learner(
+            id,
+            settings,
+            tasks.apply(task),
+            topology,
+            description.seed(),
+            incarnation,
+            workspace.sharedParts()));
   }
 
   /** Creates a single learner on the whole training set, for the centralised baseline. */

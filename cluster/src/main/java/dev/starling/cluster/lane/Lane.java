@@ -409,7 +409,9 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   public CompletionStage<float[]> parameters(int learner, int from, int most) {
     return ask(() -> {
       LearnerSlot slot = run == null ? null : run.learnerSlots().get(learner);
-      return slot == null || isLost(slot.learner()) ? null : copy(slot.learner().model(), from, most);
+      return slot == null || isLost(slot.learner())
+          ? null
+          : copy(slot.learner().model(), from, most);
     });
   }
 

@@ -17,7 +17,8 @@ import java.util.Set;
 /**
  * The declaration of a user's algorithm in Python.
  *
- * @param methods the Python names of the methods that the class overrides, and {@code tensors} if it sets that
+ * @param methods the Python names of the methods that the class overrides, and {@code tensors} if
+ *     it sets that
  * @param metrics in the order by which Python numbers them
  * @param modifiedMs the modification time of the file and of the neighbours that it imports
  */

@@ -36,7 +36,12 @@ final class PythonSession {
     synchronized (OPEN) {
       PythonSession session =
           OPEN.computeIfAbsent(
-              new Key(Thread.currentThread(), type, parameters, Device.current().filter(_ -> type.takesTensors())), PythonSession::new);
+              new Key(
+                  Thread.currentThread(),
+                  type,
+                  parameters,
+                  Device.current().filter(_ -> type.takesTensors())),
+              PythonSession::new);
       session.users++;
       return session;
     }
