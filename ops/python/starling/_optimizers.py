@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import contextlib
 import functools
+import sys
 import types
 from typing import Any, Callable, Iterator
 
@@ -47,11 +48,26 @@ def steps_in_state(optimizer: Any) -> int:
     return max((int(state.get("step", 1)) for state in states), default=0)
 
 
+def is_capturing() -> bool:
+    """Whether a CUDA graph is being captured, during which no value can be read from the GPU."""
+    cuda = sys.modules["torch"].cuda
+    return bool(cuda.is_initialized() and cuda.is_current_stream_capturing())
+
+
+def _is_skipped(optimizer: Any) -> bool:
+    """GradScaler calls a fused optimizer even after an overflow, and sets `found_inf` to make it change nothing."""
+    found_inf = getattr(optimizer, "found_inf", None)
+    return found_inf is not None and not is_capturing() and bool(found_inf)
+
+
 @contextlib.contextmanager
 def hooked(optimizer: Any, before: Callable[[], None], after: Callable[[], None]) -> Iterator[None]:
-    """Calls `before` and `after` around each `optimizer.step()` within the block."""
+    """Calls `before` and `after` around each `optimizer.step()` within the block.
+
+    A step that GradScaler skips calls only `after`, which must ignore a call without `before`.
+    """
     if hasattr(optimizer, "_optimizer_step_pre_hooks"):
-        with optimizer.register_step_pre_hook(lambda *_: before()), \
+        with optimizer.register_step_pre_hook(lambda *_: None if _is_skipped(optimizer) else before()), \
                 optimizer.register_step_post_hook(lambda *_: after()):
             yield
         return

@@ -4,9 +4,8 @@ from __future__ import annotations
 import contextlib
 from typing import Any, Sequence
 
-import torch
-
 from ._errors import StarlingError
+from ._optimizers import is_capturing
 from ._steps import Observer
 from ._torch_audit import Audit
 from ._torch_evaluation import EvaluationWeights
@@ -44,7 +43,7 @@ class TorchObserver(Observer):
                 self._parameters.set_owners(self._audit.owners())
 
     def before_step(self, optimizer: int) -> None:
-        if torch.cuda.is_initialized() and torch.cuda.is_current_stream_capturing():
+        if is_capturing():
             raise StarlingError("optimizer.step() cannot be captured in a CUDA graph, because a replay would not "
                                 "gossip: capture only the forward and the backward pass")
         self._parameters.note_step(optimizer)

@@ -205,9 +205,34 @@ def test_a_scheduler_that_is_created_after_join_works_before_and_after_leave(fak
     assert (node.words[header.STEPS], optimizer.param_groups[0]["lr"], recwarn.list) == (1, 0.25, [])
 
 
-def test_capturing_a_step_in_a_cuda_graph_is_refused(fake, monkeypatch):
+@pytest.mark.skipif(torch.__version__ < "2.4", reason="needs GradScaler and fused optimizers on the CPU")
+@pytest.mark.parametrize("fused", [False, True])
+@pytest.mark.parametrize("kind", [torch.optim.SGD, torch.optim.AdamW])
+def test_a_step_that_the_scaler_skips_neither_counts_nor_mixes(fake, kind, fused):
+    model = nn.Linear(2, 2)
+    optimizer, scaler = kind(model.parameters(), 0, fused=fused), torch.amp.GradScaler("cpu")
+    member, node = fake(model, optimizer)
+
+    def step(factor):
+        optimizer.zero_grad()
+        scaler.scale(model(torch.ones(2, 2)).sum() * factor).backward()
+        scaler.step(optimizer)
+        scaler.update()
+
+    for steps in range(3):
+        before = model.weight.clone()
+        node.add(0, np.ones(node.mixed_length))
+        step(torch.inf)
+        assert member.stats()["steps"] == steps and torch.equal(model.weight, before)
+        step(1)
+        assert member.stats()["steps"] == steps + 1 and torch.equal(model.weight, before + 1)
+
+
+@pytest.mark.parametrize("found_inf", [None, torch.ones(())])
+def test_capturing_a_step_in_a_cuda_graph_is_refused(fake, monkeypatch, found_inf):
     model = nn.Linear(2, 2)
     optimizer = torch.optim.SGD(model.parameters(), 0.1)
+    optimizer.found_inf = found_inf
     fake(model, optimizer)
     for name in ("is_initialized", "is_current_stream_capturing"):
         monkeypatch.setattr(torch.cuda, name, lambda: True)
