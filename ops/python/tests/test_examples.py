@@ -1,10 +1,13 @@
 """Runs the examples for a few steps."""
 import json
+import pickle
 import re
+import runpy
 import subprocess
 import sys
 from pathlib import Path
 
+import numpy as np
 import pytest
 from support import TIMEOUT_SECONDS
 
@@ -31,6 +34,29 @@ def test_the_gpt_learns(example, group):
 def test_the_resnet_learns(example, group):
     output = example("resnet.py", "--epochs", "1", "--bind", group["bind"])
     assert float(re.search(r"test accuracy ([\d.]+)", output)[1]) > 0.3
+
+
+def test_the_cifar_benchmark_prints_its_accuracy_beside_the_published_one(tmp_path, monkeypatch, capsys):
+    cifar = pytest.importorskip("torchvision.datasets.cifar")
+    pytest.importorskip("cloudpickle")
+    folder, random = tmp_path / cifar.CIFAR10.base_folder, np.random.default_rng(1)
+    folder.mkdir()
+    for name, _ in cifar.CIFAR10.train_list + cifar.CIFAR10.test_list:
+        batch = {"data": random.integers(256, size=(4, 3 * 32 * 32), dtype=np.uint8), "labels": [0, 1, 2, 3]}
+        (folder / name).write_bytes(pickle.dumps(batch))
+    (folder / "batches.meta").write_bytes(pickle.dumps({"label_names": list("abcdefghij")}))
+    monkeypatch.setattr(cifar, "check_integrity", lambda *_: True)  # It knows only the real files' checksums.
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(sys, "argv", ["cifar10.py", ".", "--algorithm", "qg-dmsgd", "--alpha", "0.01", "--seed", "3",
+                                      "--updates", "2", "--device", "cpu:0"])
+    runpy.run_path(str(EXAMPLES / "cifar10.py"), run_name="__main__")
+    summary, = (json.loads(file.read_text()) for file in tmp_path.glob("runs/*/summary.json"))
+    expected = {"algorithm": "qg-dmsgd", "split": "equal-dirichlet:0.01", "seed": 3, "updatesPerLearner": 2,
+                "learners": 16, "topology": "ring"}
+    assert {key: summary["run"][key] for key in expected} == expected
+    measured, published = capsys.readouterr().out.splitlines()
+    assert measured.endswith(f"mean test accuracy {100 * summary['accuracy']['mean']:.1f} %")
+    assert "61.5 ± 1.9 % (Ghaderyan and Werner, 2026)" in published
 
 
 @pytest.mark.long
