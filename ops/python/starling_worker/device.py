@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import contextlib
 import errno
+import importlib
 import itertools
 import os
 import socket
@@ -59,4 +60,4 @@ def prefer_deterministic_kernels(undo: contextlib.ExitStack) -> None:
     torch.use_deterministic_algorithms(True, warn_only=True)
     if torch.__version__ >= "2.2":
         # Only a program that reads uninitialized memory needs this kernel for each new tensor.
-        setattr(torch.utils.deterministic, "fill_uninitialized_memory", False)
+        setattr(importlib.import_module("torch.utils.deterministic"), "fill_uninitialized_memory", False)

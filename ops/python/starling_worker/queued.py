@@ -93,5 +93,6 @@ class QueuedTraining:
 
 
 def _complement(ranges: Ranges, length: int) -> Ranges:
-    starts, ends = [0, *map(sum, ranges)], [*(offset for offset, _ in ranges), length]
+    starts = [0, *(offset + count for offset, count in ranges)]
+    ends = [*(offset for offset, _ in ranges), length]
     return [(start, end - start) for start, end in zip(starts, ends) if end > start]
