@@ -142,6 +142,8 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
             then the one that was written most often, and then that of the oldest member.
         A load shows in the writes of `load_state_dict`, or in a trained normalization layer, as after
             `from_pretrained`. NumPy arrays never look loaded.
+        Without such a layer, `p.data.copy_` and `torch.load` of a whole module leave no sign. Make a new model, and
+            call `model.load_state_dict(loaded.state_dict())`.
         Weights that `load_state_dict` or `paused` changes between `join` and the first step win too, unless the
             member has joined a trained model.
         Loaded weights do not replace a trained model, so a restarted member may load them again. The exception is a

@@ -15,7 +15,8 @@ class LabelCoding(NamedTuple):
     """
     Attributes:
         classes: the labels in the order of the model's outputs; empty for regression.
-        ignored, has_soft_labels, loss_type: see `StoredSet`.
+        ignored, has_soft_labels, loss_type: see `StoredSet`. A regression has a `loss_type` only if the worker must
+            check that the loss does not take the labels for classes.
     """
 
     classes: list[Any]
@@ -26,7 +27,7 @@ class LabelCoding(NamedTuple):
     @property
     def needs_labels(self) -> bool:
         """Whether the worker needs more than the class indices."""
-        return self.ignored is not None or self.loss_type is not None
+        return self.ignored is not None or bool(self.classes and self.loss_type)
 
     def saved(self) -> dict[str, Any]:
         """Returns what later calls without the loss need to read labels in the same way."""
@@ -82,14 +83,23 @@ def coding_of(labels: Mapping[str, Any], label_shape: tuple[int, ...], task: Any
         require("torch", "an object as 'loss'", "torch")
         from ._loss_trace import label_use
         some = values[numpy.linspace(0, len(values) - 1, TRACED_LABELS).astype(int)]
-        use = label_use(loss, some.astype(float if values.dtype.kind == "f" else int).reshape(-1, *label_shape))
+        some = some.astype(float if values.dtype.kind == "f" else int).reshape(-1, *label_shape)
+        use = label_use(loss, some)
+        # A loss that takes the other labels for indices may replace a negative one, and then mask its samples.
+        if (len(values) > 2 and values[1] == 0 and not use.takes_indices
+                and label_use(loss, some.clip(0)).takes_indices):
+            use = use._replace(takes_indices=True, ignored=int(values[0]))
     has_fractions = values.dtype.kind == "f" and bool((values % 1).any())
-    is_soft = has_fractions and 0 <= values[0] and values[-1] <= 1 and bool(
-        use.takes_probabilities if use else saved.get("has_soft_labels"))
+    may_be_soft = has_fractions and 0 <= values[0] and values[-1] <= 1
+    is_named = isinstance(loss, str)
+    is_soft = may_be_soft and bool(
+        use.takes_probabilities if use else saved.get("has_soft_labels") or is_named and task == "classification")
     if use and (is_soft or not has_fractions and (use.takes_indices or use.is_binary and len(values) <= 2)):
         task = task or "classification"
     if task_of(labels, task, is_soft) == "regression":
-        return LabelCoding([])
+        # A loss may also be named among the options of the model, which are not known here.
+        may_be_classes = is_named and may_be_soft or not has_fractions and (is_named or not use and len(values) == 2)
+        return LabelCoding([], loss_type="float32" if may_be_classes else None)
     if values.dtype.kind == "b":
         return LabelCoding([False, True])
     if is_soft:
@@ -104,7 +114,7 @@ def coding_of(labels: Mapping[str, Any], label_shape: tuple[int, ...], task: Any
     loss_type = None
     if use and use.is_binary and values.dtype.kind == "f":
         loss_type = "float32"
-    elif loss is not None and (is_ignored or not are_indices):
+    elif is_ignored or loss is not None and not are_indices:
         loss_type = "int64"
     classes = _limited(range(max(2, (rest if is_ignored else classes)[-1] + 1)) if are_indices else classes, argument)
     return LabelCoding(classes, ignored if is_ignored else None, loss_type=loss_type)

@@ -1,15 +1,17 @@
 """Compares what Starling computes with plain PyTorch, on other instances of the user's module."""
 from __future__ import annotations
 
+import gc
 import math
 import sys
 from typing import Any, Callable, TypeVar
 
 import torch
 from starling._torch_tensors import find_aliases, is_dense
-from torch import Tensor
+from torch import Tensor, nn
 
 from . import Refusal
+from .dataset import Samples
 from .instance import Instance
 from .objective import Batch, Objective
 from .replica import NOISE_FACTOR, NOISE_SAMPLES, Repeat, Replica, distance, exceeds_noise, leave_unit_interval
@@ -41,19 +43,28 @@ class Check:
         # Another layout rounds differently, and draws other masks for dropout.
         replica.uses_channels_last = False
 
-    def training(self) -> None:
+    def training(self, samples: Samples | None) -> None:
         """Takes a few steps of SGD in both ways.
 
+        Args:
+            samples: None for a table.
+
         Raises:
-            Refusal: if the parameters or buffers differ much more than those of two plain runs.
+            Refusal: if the parameters or buffers differ much more than those of two plain runs, or if the loss does
+                not fit θ, the labels or the outputs.
         """
         start = self._values_of_replica()
-        rate = self._train_replica()
+        rate, outside = self._train_replica()
+        if not self._replica.is_version_1:
+            _require_constant(outside)
+            if samples is not None:
+                _require_same_labels(self._replica.objective, samples)
         ours, scores = self._values_of_replica(), self._scores_of_replica()
         if (self._replica.objective.takes_probabilities and not leave_unit_interval(scores)
                 and self._replica.returns_probabilities.get(False) is False and self._recipe.classes):
             raise Refusal(f"the loss takes the outputs of {self._recipe.name} for probabilities, but nothing keeps them"
-                          " between 0 and 1: end the module with a sigmoid, or use BCEWithLogitsLoss")
+                          " between 0 and 1: end the module with a sigmoid or with clamp(0, 1), or use"
+                          " BCEWithLogitsLoss")
         if not math.isfinite(rate):
             return
         try:
@@ -122,18 +133,19 @@ class Check:
             except Repeat:
                 self._theta.copy_(values)
 
-    def _train_replica(self) -> float:
-        """Returns the learning rate."""
-        rate, gradient = 0.0, self._replica.tensors.gradient
+    def _train_replica(self) -> tuple[float, set[Tensor]]:
+        """Returns the learning rate, and the `outside_tensors` that outlast a step."""
+        rate, gradient, outside = 0.0, self._replica.tensors.gradient, []
         for step in range(_STEPS):
             self._at_theta(lambda: self._replica.train(_LEARNER, step, self._batch.copy), keeps_changes=True)
+            outside.append(self._replica.outside_tensors())
             self._replica.end_batch()
             if step == 0:
                 trained = [part.tensor.data.norm() for part in self._replica.tensors.parts if part.role == "TRAINED"]
                 length = float(gradient.norm())
                 rate = _STEP_SHARE * max(1.0, float(torch.stack(trained).norm())) / length if length else 0.0
             self._theta[:len(gradient)].add_(gradient, alpha=-rate)
-        return rate
+        return rate, set.intersection(*outside)
 
     def _values_of_replica(self) -> Result:
         def read() -> Result:
@@ -189,6 +201,30 @@ class Check:
         with torch.no_grad():
             output = instance(*self._batch.copy().inputs)
             return Objective(self._recipe, instance).scores(output, len(self._batch.targets)).to("cpu", copy=True)
+
+
+def _require_constant(outside: set[Tensor]) -> None:
+    """In PyTorch, the optimizer's arguments say whether these are trained. Only evaluation mode tells it here."""
+    modules = [each for each in gc.get_objects() if issubclass(type(each), nn.Module)] if outside else []
+    owned = [(module, key, tensor) for module in modules
+             for key, tensor in vars(module).get("_parameters", {}).items() if tensor in outside]
+    names = {tensor: f"{type(module).__name__}.{key}" for module, key, tensor in owned}
+    if rest := outside - {tensor for module, _, tensor in owned if not module.training}:
+        name = min(names.get(tensor, f"a tensor of the shape {list(tensor.shape)}") for tensor in rest)
+        raise Refusal(f"the loss uses a parameter that would not be trained, {name}. To train it, make the loss a"
+                      " torch.nn.Module that holds it. To keep it constant, call requires_grad_(False), or eval() on"
+                      " its module")
+
+
+def _require_same_labels(objective: Objective, samples: Samples) -> None:
+    """The package decides what the labels are, and cannot try a loss that is named in a file."""
+    if objective.takes_classes and samples.may_be_classes:
+        raise Refusal("the labels are floats, which mean regression, but the loss takes them for classes: pass"
+                      " task='classification', or else task='regression'")
+    if objective.ignored is not None and samples.has_class(objective.ignored):
+        raise Refusal(f"the loss ignores the label {objective.ignored}, which would be scored as a class: mark"
+                      " unlabelled samples with -100 and remove ignore_index, or pass the model and the loss as"
+                      " objects")
 
 
 def _values(instance: Instance) -> Result:

@@ -31,10 +31,12 @@ class Samples:
         """`classes` are those of the model, in the order of its outputs; none for regression."""
         with open(path, "rb") as file:
             header = json.loads(file.read(struct.unpack(">4xI", file.read(8))[0]))
-            file.seek(8 * (header["train"] + header["validation"] + header["test"]), os.SEEK_CUR)
+            start, size = file.tell(), 8 * (header["train"] + header["validation"] + header["test"])
+            file.seek(size, os.SEEK_CUR)
             count, = struct.unpack(">I", file.read(4))
             lengths, end = struct.unpack(f">{count}Q", file.read(8 * count)), file.tell()
             memory = memoryview(mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_COPY))
+        self._first_values_and_targets = memory[start:start + size]
         blocks = []
         for length in lengths:
             end += -end % ALIGNMENT_BYTES + length
@@ -51,6 +53,16 @@ class Samples:
     @property
     def trains_on_dataset(self) -> bool:
         return self._sets[0].is_dataset
+
+    @property
+    def may_be_classes(self) -> bool:
+        """Whether the task is regression only because the labels are floats and the loss is unknown."""
+        return not self._indices and self._sets[0].loss_type is not None
+
+    def has_class(self, label: int) -> bool:
+        """Whether a sample has this label, and is scored."""
+        return label in self._indices and any(
+            target == self._indices[label] for target, in struct.iter_unpack(">4xf", self._first_values_and_targets))
 
     def collated(self, rows: list[int]) -> tuple[Any, list[Any] | None]:
         """Returns the inputs and the labels of some rows of one Dataset."""

@@ -183,7 +183,7 @@ class Session(BaseSession):
         return file.getvalue()
 
     def check_training(self, request: bytes) -> bytes:
-        self._check(request).training()
+        self._check(request).training(self._samples)
         return _DONE
 
     def check_export(self, request: bytes) -> bytes:

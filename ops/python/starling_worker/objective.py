@@ -6,6 +6,7 @@ from typing import Any, Callable, Mapping, NamedTuple, Sequence
 import torch
 from torch import Tensor
 from torch.nn import functional
+from torch.utils._pytree import tree_flatten
 
 from . import Refusal
 from .instance import Instance, Recipe
@@ -13,6 +14,11 @@ from .instance import Instance, Recipe
 _TINY = torch.finfo(torch.float32).tiny
 _OF_CLASS_SCORES = ("cross_entropy", "nll_loss", "multi_margin_loss", "softmax", "log_softmax", "logsumexp",
                     "binary_cross_entropy", "binary_cross_entropy_with_logits")
+_OF_CLASS_LABELS = ("cross_entropy", "nll_loss", "multi_margin_loss", "binary_cross_entropy", "soft_margin_loss")
+# The beginnings of the names of operations that take indices, by the positions of the arguments that may hold them.
+_OF_INDICES = ((slice(0, 1), ("one_hot", "embedding", "bincount")),
+               (slice(1, 2), ("cross_entropy", "nll_loss", "multi_margin_loss", "take", "__getitem__", "__setitem__")),
+               (slice(1, 3), ("gather", "scatter", "index_")))
 
 
 class Batch(NamedTuple):
@@ -55,11 +61,14 @@ class Objective:
 
     Attributes:
         takes_probabilities: whether the user's loss has passed the scores to `binary_cross_entropy`.
+        takes_classes: whether it has passed the labels, unchanged, to one of PyTorch's losses for classes.
+        ignored: the `ignore_index` of that loss, if it has one.
     """
 
     def __init__(self, recipe: Recipe, instance: Instance) -> None:
         self._name, self._classes, self._own_loss = recipe.name, recipe.classes, instance.loss
-        self._is_loss_checked = self._needs_indices = self.takes_probabilities = False
+        self._is_loss_checked = self._needs_indices = self.takes_probabilities = self.takes_classes = False
+        self.ignored: int | None = None
 
     def scores(self, output: Any, rows: int) -> Tensor:
         """Returns the logits, probabilities or predicted numbers, with a row per sample."""
@@ -73,8 +82,9 @@ class Objective:
                 return scores
         found = f"the shape {list(output.shape)}" if isinstance(output, Tensor) else type(output).__name__
         task = f"{self._classes} classes" if self._classes else "a regression"
+        hint = ". If a label marks unlabelled samples, make it -100" if self._classes > 2 and self._own_loss else ""
         raise Refusal(f"{self._name} returned {found} for {rows} samples, but must return a tensor of the shape"
-                      f" [{rows}, {max(1, self._classes)}] for {task}")
+                      f" [{rows}, {max(1, self._classes)}] for {task}{hint}")
 
     def _fits(self, width: int, shape: Sequence[int]) -> bool:
         if not self._classes:
@@ -122,9 +132,7 @@ class Objective:
     def _call_own_loss(self, output: Any, scores: Tensor, batch: Batch) -> Tensor:
         assert self._own_loss is not None
         rows, width = scores.shape
-        # Labels such as -1 and 1 cannot be indices of several outputs.
-        are_given = batch.labels is not None and not self._needs_indices and (
-            width == 1 or batch.is_labelled is not None or batch.labels.is_floating_point())
+        are_given = batch.labels is not None and not self._needs_indices
         labels = batch.labels if batch.labels is not None and are_given else batch.targets.detach()
         if width == 1 or not self._classes:
             labels = labels.float()
@@ -138,19 +146,22 @@ class Objective:
         if self._is_loss_checked or rows == 1 and not are_given:
             loss = self._own_loss(output, labels)
         else:
-            watch = _LossWatch(scores, labels, are_given and batch.has_negative_classes)
+            # Only with a negative class do the labels differ from their indices.
+            may_differ, negative = are_given and batch.has_negative_classes, labels < 0
+            watch = _LossWatch(self, scores, labels, batch.targets if may_differ else None)
             try:
                 with watch:
                     loss = self._own_loss(output, labels)
             except _NeedsIndices:
-                self._needs_indices = True
-                return self._call_own_loss(output, scores, batch)
+                self._needs_indices = bool(negative.any())
+                loss = self._call_own_loss(output, scores, batch._replace(labels=None))
+                self._is_loss_checked &= self._needs_indices
+                return loss
             if width > self._classes > 0 and not watch.has_softmax_of_all:
                 raise Refusal(f"{self._name} returned {width} values per sample for {self._classes} classes, and the"
                               " loss does not take them for logits: return the scores of the classes, or those first")
-            self.takes_probabilities |= watch.takes_probabilities
-            # Until a negative label comes, it is open what the loss does with one.
-            is_open = are_given and batch.has_negative_classes and not (labels < 0).any()
+            # Until a batch has labels of both signs, it is open what the loss does with them.
+            is_open = may_differ and (negative.all() or not negative.any())
             self._is_loss_checked = rows > 1 and not is_open
         is_weighted = batch.weights is not None
         if not isinstance(loss, Tensor) or loss.numel() not in (rows, rows if is_weighted else 1):
@@ -160,7 +171,7 @@ class Objective:
 
 
 class _NeedsIndices(Exception):
-    """The loss has taken a negative label for a probability."""
+    """The loss has taken a label for a probability or for the index of an output, which it is not."""
 
 
 class _LossWatch(torch.overrides.TorchFunctionMode):
@@ -169,20 +180,23 @@ class _LossWatch(torch.overrides.TorchFunctionMode):
     Only what comes from the output has a gradient, so a ranking loss may pair outputs, or targets, among themselves.
     """
 
-    def __init__(self, scores: Tensor, targets: Tensor, has_negative_classes: bool) -> None:
+    def __init__(self, objective: Objective, scores: Tensor, labels: Tensor, indices: Tensor | None) -> None:
+        """`indices` are those of the labels' classes, if the two may differ."""
         super().__init__()
-        self._scores, self._shape, self._has_negative_classes = scores, list(targets.shape), has_negative_classes
-        self.has_softmax_of_all = self.takes_probabilities = False
+        self._objective, self._scores, self._shape = objective, scores, list(labels.shape)
+        self._labels, self._indices = labels.flatten(), indices
+        self.has_softmax_of_all = False
 
     def __torch_function__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
-        name, rows = getattr(function, "__name__", ""), self._shape[0]
+        name, rows, kwargs = getattr(function, "__name__", ""), self._shape[0], kwargs or {}
         if name in _OF_CLASS_SCORES and args:
             self.has_softmax_of_all |= args[0].shape[-1:] == self._scores.shape[-1:]
-        if name.startswith("binary_cross_entropy") and len(args) > 1:
-            self.takes_probabilities |= name == "binary_cross_entropy" and args[0].data_ptr() == self._scores.data_ptr()
-            if self._has_negative_classes and (args[1] < 0).any():
-                raise _NeedsIndices()
-        result = function(*args, **(kwargs or {}))
+        if name.startswith(_OF_CLASS_LABELS) and len(args) > 1:
+            self._record_loss(name, args[0], args[1], kwargs.get("ignore_index"))
+        for positions, names in _OF_INDICES if self._indices is not None and self._scores.shape[1] > 1 else ():
+            if name.startswith(names):
+                self._require_indices([args[positions], kwargs.get("index")], kwargs.get("ignore_index"))
+        result = function(*args, **kwargs)
         if isinstance(result, Tensor) and result.shape == (rows, rows):
             operands = {(tuple(each.shape), each.requires_grad) for each in args if isinstance(each, Tensor)}
             if any({((rows, 1), flag), ((rows,), not flag)} <= operands for flag in (False, True)):
@@ -190,6 +204,31 @@ class _LossWatch(torch.overrides.TorchFunctionMode):
                                  f" target has the shape {self._shape}: use target.view_as(output), or the shape"
                                  f" [1, {rows}] if you mean all pairs")
         return result
+
+    def _record_loss(self, name: str, scores: Tensor, targets: Tensor, ignored: int | None) -> None:
+        if name == "binary_cross_entropy" and scores.data_ptr() == self._scores.data_ptr():
+            self._objective.takes_probabilities = True
+        if targets.flatten().tolist() == self._labels.tolist():
+            self._objective.takes_classes, self._objective.ignored = True, ignored
+        if name.startswith("binary_cross_entropy") and self._indices is not None and (targets < 0).any():
+            raise _NeedsIndices()
+
+    def _require_indices(self, arguments: Any, ignored: int | None) -> None:
+        """Of several tensors of integers, the last selects the output, as in `output[torch.arange(n), target]`."""
+        integers = [each for each in tree_flatten(arguments)[0]
+                    if isinstance(each, Tensor) and each.dtype in (torch.int32, torch.int64)]
+        if not integers:
+            return
+        assert self._indices is not None
+        used, kept = integers[-1].flatten(), self._labels >= 0
+        if ((used < 0) & (used != ignored)).any():
+            raise _NeedsIndices()
+        labels = self._labels[kept].tolist()
+        if (used[kept] if len(used) == len(kept) else used).tolist() == labels != self._indices[kept].tolist():
+            if kept.all() or ignored in self._labels.tolist():
+                raise _NeedsIndices()
+            raise Refusal("the loss takes the labels from 0 for the indices of outputs, but a negative label is a class"
+                          " too: mark unlabelled samples with -100, or number the classes from 0")
 
 
 def _main_part(output: Any) -> Any:

@@ -8,6 +8,7 @@ from typing import Any, Callable, Iterator
 
 import torch
 from torch import Tensor, nn
+from torch.utils._pytree import tree_flatten
 
 from . import Refusal
 from .instance import Instance, Recipe
@@ -32,7 +33,7 @@ class Replica:
 
     def __init__(self, recipe: Recipe, instance: Instance, has_loss: bool, is_version_1: bool) -> None:
         """See `ModuleTensors` for the flags."""
-        self.recipe, self.instance = recipe, instance
+        self.recipe, self.instance, self.is_version_1 = recipe, instance, is_version_1
         others = [tensor for _, tensor in Contents(instance.roots).tensors]
         self.tensors = ModuleTensors(instance, others, has_loss, is_version_1)
         self.objective = Objective(recipe, instance)
@@ -96,6 +97,12 @@ class Replica:
         value = loss.item()
         # PyTorch's mean over no labels is NaN, with a gradient of 0.
         return 0.0 if is_unlabelled and math.isnan(value) else value, missing
+
+    def outside_tensors(self) -> set[Tensor]:
+        """Returns what the loss of the open batch gives a gradient, but neither θ nor the module holds."""
+        assert self._open_batch is not None
+        loss, output = self._open_batch[2:]
+        return _leaves(loss) - _leaves(output) - {entry.tensor for entry in self.instance.entries()}
 
     def end_batch(self) -> None:
         """Does the part of `train` that Java need not wait for, and frees the graph. Idempotent."""
@@ -222,6 +229,17 @@ class Replica:
         if self.uses_channels_last and isinstance(error, RuntimeError):
             self.uses_channels_last = False
             raise Repeat() from error
+
+
+def _leaves(value: Any) -> set[Tensor]:
+    """Returns the tensors at which the graphs of some results begin."""
+    pending, seen = [each.grad_fn for each in tree_flatten(value)[0] if isinstance(each, Tensor)], set()
+    while pending:
+        node = pending.pop()
+        if node is not None and node not in seen:
+            seen.add(node)
+            pending += [each for each, _ in node.next_functions]
+    return {node.variable for node in seen if node.name().endswith("::AccumulateGrad")}
 
 
 def distance(first: Tensor, second: Tensor | int) -> float:

@@ -40,6 +40,14 @@ def penalized(output, target, model):
     return model.head.weight.square().sum() + functional.cross_entropy(output, target, ignore_index=-1)
 
 
+def masked(output, target):
+    return (functional.cross_entropy(output, target.clamp(min=0), reduction="none") * (target >= 0)).mean()
+
+
+def gathered(output, target):
+    return -output.log_softmax(1).gather(1, target[:, None]).mean()
+
+
 @pytest.mark.parametrize("as_dataset", [False, True])
 @pytest.mark.parametrize("labels, loss, classes, given", [
     ([0.0, 1.0, 1.0], nn.BCEWithLogitsLoss(), [0, 1], [0, 1, 1]),
@@ -53,7 +61,8 @@ def penalized(output, target, model):
     ([0, -1, 1], lambda output, target: nn.NLLLoss()(output.logits[target >= 0], target[target >= 0]), [0, 1],
      [0, -1, 1]),
     ([0, -100, 2], nn.CrossEntropyLoss(), [0, 1, 2], [0, -100, 2]),
-    ([0, -100, 2], None, [0, 1, 2], None),
+    ([0, -100, 2], None, [0, 1, 2], [0, -100, 2]),
+    ([0, -1, 1], masked, [0, 1], [0, -1, 1]),
     ([0, 255, 1], nn.CrossEntropyLoss(ignore_index=255), [0, 1], [0, 255, 1]),
     ([0, -1, 1], penalized, [0, 1], [0, -1, 1])])
 def test_the_loss_decides_on_the_classes_and_on_the_labels_that_it_is_given(labels, loss, classes, given, as_dataset):
@@ -67,7 +76,11 @@ def test_the_loss_decides_on_the_classes_and_on_the_labels_that_it_is_given(labe
 
 @pytest.mark.parametrize("loss, outputs, expected", [
     (hinge, 1, [-1, 1, 1]), (nn.SoftMarginLoss(), 1, [-1, 1, 1]), (nn.BCEWithLogitsLoss(), 1, [0, 1, 1]),
-    (nn.CrossEntropyLoss(), 2, [0, 1, 1])])
+    (nn.CrossEntropyLoss(), 2, [0, 1, 1]), (gathered, 2, [0, 1, 1]),
+    (lambda output, target: -output[torch.arange(3), target].mean(), 2, [0, 1, 1]),
+    (lambda output, target: (output * functional.one_hot(target, 2)).mean(), 2, [0, 1, 1]),
+    (lambda output, target: gathered(output, (target + 1) // 2), 2, [-1, 1, 1]),
+    (lambda output, target: functional.softplus(-target * (output[:, 1] - output[:, 0])).mean(), 2, [-1, 1, 1])])
 def test_a_loss_gets_negative_labels_unless_it_needs_indices(loss, outputs, expected):
     from starling_worker.instance import Instance, Recipe
     from starling_worker.objective import Objective
@@ -80,6 +93,83 @@ def test_a_loss_gets_negative_labels_unless_it_needs_indices(loss, outputs, expe
     found = objective.loss(shaped, output, batch_of(objects, 0, 1, 2), False)
 
     assert found == loss(shaped, torch.tensor(expected, dtype=torch.float32 if outputs == 1 else torch.long))
+
+
+def checked(labels, loss, module=None, **arguments):
+    """Runs the check on the first three samples, as for a loss that is named in a file. Returns the replica."""
+    from starling_worker.check import Check
+    from starling_worker.dataset import Samples
+    from starling_worker.instance import Instance, Recipe
+    from starling_worker.replica import Replica
+    objects = stored((torch.randn(len(labels), 2), labels), model="python:net.py:model", loss="loss", **arguments)
+    samples = Samples(objects.arguments["data"].removeprefix("dataset:"), True, list(map(str, objects.classes)))
+    recipe = Recipe("model", "loss", 2, len(objects.classes), None)
+    load = {"model": module or (lambda outputs: nn.Linear(2, outputs)), "loss": loss}.get
+    replica = Replica(recipe, Instance(recipe, load, 0), True, False)
+    theta, gradient = torch.zeros(2, sum(part.length for part in replica.tensors.parts))
+    replica.bind(theta, gradient)
+    replica.tensors.initialise()
+    batch = samples.batch(torch.arange(3), torch.tensor(labels[:3]).float(), None, None)
+    Check(replica, theta, batch, lambda: Instance(recipe, load, 0)).training(samples)
+    return replica
+
+
+def binary(output, target):
+    return functional.binary_cross_entropy_with_logits(output[:, -1], target.float())
+
+
+@pytest.mark.parametrize("labels, loss, message", [
+    ([0.0, 1.0, 1.0], binary, "task='classification'"),
+    ([0.25, 0.75, 1.0], binary, "task='classification'"),
+    ([0, 1, 1, 255], nn.CrossEntropyLoss(ignore_index=255), "ignores the label 255"),
+    ([0, 1, -1], nn.CrossEntropyLoss(ignore_index=-1), "ignores the label -1"),
+    ([0, 1, 1, -1], nn.CrossEntropyLoss(ignore_index=-1), "ignores the label -1"),
+    ([0, 1, -1], masked, "mark unlabelled samples with -100")])
+def test_a_named_loss_is_refused_if_it_takes_the_labels_for_something_else(labels, loss, message):
+    from starling_worker import Refusal
+    with pytest.raises(Refusal, match=message):
+        checked(labels, loss)
+
+
+@pytest.mark.parametrize("labels, loss, task, classes", [
+    ([0.0, 1.0, 1.0], binary, "classification", 2), ([0.25, 0.75, 1.0], binary, "classification", 2),
+    ([0.25, 0.75, 1.0], binary, "regression", 0), ([0, 1, -100], masked, None, 2),
+    ([0.0, 1.0, 1.0], lambda output, target: functional.mse_loss(output[:, 0], target), None, 0),
+    ([1, 2, 2], nn.CrossEntropyLoss(ignore_index=0), None, 3), ([0, 1, 1, -1], nn.CrossEntropyLoss(), None, 3)])
+def test_a_named_loss_that_fits_the_labels_is_accepted(labels, loss, task, classes):
+    assert checked(labels, loss, task=task).recipe.classes == classes
+
+
+def test_a_function_as_the_loss_may_only_use_other_parameters_that_are_meant_to_stay():
+    from starling_worker import Refusal
+    other, scale = nn.Linear(2, 2), torch.ones((), requires_grad=True)
+
+    def loss(output, target):
+        return functional.cross_entropy(other(output) * scale * torch.ones(2, requires_grad=True), target)
+
+    with pytest.raises(Refusal, match="would not be trained, Linear.bias"):
+        checked([0, 1, 1], loss)
+    other.eval()
+    with pytest.raises(Refusal, match="would not be trained, a tensor of the shape"):
+        checked([0, 1, 1], loss)
+    scale.requires_grad_(False)
+    checked([0, 1, 1], loss)
+
+
+def test_a_mixture_of_probabilities_with_a_learnt_share_needs_a_clamp():
+    from starling_worker import Refusal
+
+    class Mixture(nn.Linear):
+        def __init__(self, bound):
+            super().__init__(2, 2)
+            self.share, self.bound = nn.Parameter(torch.tensor(0.5)), bound
+
+        def forward(self, x):
+            return self.bound(torch.lerp(*super().forward(x).sigmoid().T, self.share))
+
+    with pytest.raises(Refusal, match=r"clamp\(0, 1\)"):
+        checked([0, 1, 1], nn.BCELoss(), lambda: Mixture(nn.Identity()))
+    assert checked([0, 1, 1], nn.BCELoss(), lambda: Mixture(lambda x: x.clamp(0, 1))).returns_probabilities[False]
 
 
 class Flipped(torch.utils.data.Dataset):
@@ -181,3 +271,28 @@ def test_joined_image_folders_get_the_classes_of_all():
     data = image_folder("first", "bc") + image_folder("second", "ac")
 
     assert batch_of(stored(data), 0, 12, 24, 36).targets.tolist() == [1, 2, 0, 2]
+
+
+class Wrapper(torch.utils.data.Dataset):
+    def __init__(self, subset, shift=0):
+        self.subset, self.shift = subset, shift
+
+    def __len__(self):
+        return len(self.subset)
+
+    def __getitem__(self, index):
+        image, label = self.subset[index]
+        return image.flip(2), label + self.shift
+
+
+def test_classes_are_matched_through_the_users_own_datasets_unless_these_change_the_labels():
+    train, test = Wrapper(image_folder("train", "abc")), image_folder("test", "bc")
+
+    class Subclass(type(test)):
+        def __getitem__(self, index):
+            path, label = self.samples[index]
+            return self.transform(self.loader(path)), label
+
+    for each in (Wrapper(torch.utils.data.Subset(test, range(20))), Subclass("test", test.transform), Wrapper(test, 1)):
+        assert batch_of(stored(train, test=each), 36, 48).targets.tolist() == [1, 2]
+    assert test[0][1] == 0
