@@ -176,7 +176,8 @@ def join(model: Module | NDArray[Any] | Mapping[str, NDArray[Any]],
             `join`, and without `assign=True` afterwards.
 
     Steps:
-        A step is a call of `optimizer.step()`, so gradient accumulation needs no setting.
+        A step is a call of `optimizer.step()`, so gradient accumulation needs no setting. A call that `GradScaler`
+            skips is no step.
         With several optimizers, a new step begins when an optimizer steps again: critic, generator is one step, and
             five steps of the critic are five. The member warns once if that differs from the last optimizer's count.
         Each call changes only its own optimizer's tensors, and those of an optimizer that has sat out the last 128

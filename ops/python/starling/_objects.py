@@ -65,11 +65,17 @@ class Objects:
         if not (reads_dataset(self._saved) if self._saved else self.has_model):
             task = task_of(labels, stated)
             return {**{name: frame_for_saved(each, self._saved) for name, each in sets.items()}, "task": task, **given}
-        coding = coding_of(labels, sets["data"].label_shape, stated, self._model_options.get("loss"), saved_coding)
+        coding = coding_of(labels, sets["data"].label_shape, stated, self._loss(given), saved_coding)
         self.classes = coding.classes
         self.label_coding = {**saved_coding, **coding.saved(), **({"class_to_idx": indices} if indices else {})}
         self._features.add(sets["data"].features)
         return {"data": _datasets.store_dataset({"train": sets.pop("data"), **sets}, coding, self._folder), **given}
+
+    def _loss(self, given: Mapping[str, Any]) -> Any:
+        """Returns the argument `loss`, or that option in the name of a model, or None."""
+        named = [found[1] for model in _values_of("run.model", given)
+                 if isinstance(model, str) and (found := re.search(r"[?&]loss=([^&]+)", model))]
+        return self._model_options.get("loss", next(iter(named), None))
 
     def _replaced(self, value: Any, path: str) -> Any:
         key = _key(path)

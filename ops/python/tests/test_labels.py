@@ -296,3 +296,12 @@ def test_classes_are_matched_through_the_users_own_datasets_unless_these_change_
     for each in (Wrapper(torch.utils.data.Subset(test, range(20))), Subclass("test", test.transform), Wrapper(test, 1)):
         assert batch_of(stored(train, test=each), 36, 48).targets.tolist() == [1, 2]
     assert test[0][1] == 0
+
+
+def test_a_loss_in_the_name_of_the_model_counts_as_the_argument():
+    data = torch.ones(3, 2), torch.tensor([0.25, 0.75, 1.0])
+    named = stored(data, model="python:net.py:make?loss=f", task="classification")
+
+    assert named.classes == [0, 1]
+    assert named.arguments["data"] == stored(data, model="python:net.py:make", loss="f",
+                                             task="classification").arguments["data"]

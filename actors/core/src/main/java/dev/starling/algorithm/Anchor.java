@@ -129,8 +129,11 @@ public final class Anchor implements Averaging {
 
   private final DeferredNorm stepLength = new DeferredNorm();
 
-  /** Whether the {@link DriftLimit} has yet to see the two norms. */
+  /** Whether the step in progress is measured. */
   private boolean isMeasured;
+
+  /** Whether the {@link DriftLimit} has yet to see the two norms. */
+  private boolean isUnobserved;
 
   /**
    * @param learners n
@@ -177,7 +180,7 @@ public final class Anchor implements Averaging {
   @Override
   public void resetTo(ParameterVector y) {
     anchor.copyFrom(y);
-    isMeasured = false;
+    isUnobserved = false;
     limit.reset();
     discardPending();
   }
@@ -253,6 +256,7 @@ public final class Anchor implements Averaging {
   /** Returns the factor of the {@link DriftLimit} on the learning rate, in (0, 1]. */
   @Override
   public double stepFactor() {
+    observeStep();
     return limit.rateFactor();
   }
 
@@ -288,6 +292,7 @@ public final class Anchor implements Averaging {
     if (isMeasured) {
       AnchorKernels.collectStep(y, anchor, pending, point, stepWeight);
       measurePoint(stepLength);
+      isUnobserved = true;
     }
     pendingSteps++;
     release(y, isMeasured ? null : point, endsUpdate);
@@ -437,8 +442,8 @@ public final class Anchor implements Averaging {
 
   /** Passes on the latest measurement. Only the next step needs it, so a device gets that long. */
   private void observeStep() {
-    if (isMeasured) {
-      isMeasured = false;
+    if (isUnobserved) {
+      isUnobserved = false;
       limit.observe(drift.value(), stepLength.value());
     }
   }
