@@ -68,7 +68,9 @@ class _Writer(pickle.Pickler):
         if type(value) is numpy.random.RandomState:
             return _random_state, (value.get_state(legacy=False),)
         if "torch" in sys.modules and type(value) is sys.modules["torch"].Tensor:
-            return _tensor, (value.detach().cpu().numpy(), str(value.device))
+            # After a move, the learner's device may have another number.
+            is_current = value.device == value.new_empty(0, device=value.device.type).device
+            return _tensor, (value.detach().cpu().numpy(), value.device.type if is_current else str(value.device))
         if any(value is each or type(value) is each for each in ALLOWED):
             return NotImplemented
         raise TypeError(f"a checkpoint cannot hold {value!r:.80}; keep only numbers, text, containers, arrays, tensors "

@@ -54,14 +54,14 @@ def _folders(dataset: Any, outer: tuple[int, ...] = ()) -> list[Any]:
                    for each in (value if isinstance(value, (list, tuple)) else [value])
                    if isinstance(each, data.Dataset) for folder in _folders(each, (*outer, id(dataset)))]
     is_plain = type(dataset) in (data.Subset, data.ConcatDataset, module.DatasetFolder, module.ImageFolder)
-    return folders if folders and (is_plain or _passes_labels_on(dataset, folders)) else []
+    return folders if is_plain or all(_passes_labels_on(dataset, folder) for folder in folders) else []
 
 
-def _passes_labels_on(dataset: Any, folders: list[Any]) -> bool:
-    """Whether the user's class returns the label that a folder has, rather than one that it computes."""
+def _passes_labels_on(dataset: Any, folder: Any) -> bool:
+    """Whether the user's class returns this folder's label for its first or last sample, and computes no other."""
     with contextlib.suppress(Exception), preserved_generators():
-        indices = {name: _UNUSED_INDEX for folder in folders for name in folder.class_to_idx}
-        return bool(sys.modules["numpy"].asarray(_with_indices(dataset, folders, indices)[0][-1]) == _UNUSED_INDEX)
+        marked = _with_indices(dataset, [folder], dict.fromkeys(folder.class_to_idx, _UNUSED_INDEX))
+        return any(sys.modules["numpy"].asarray(marked[row][-1]) == _UNUSED_INDEX for row in (0, len(marked) - 1))
     return False
 
 

@@ -85,10 +85,6 @@ def coding_of(labels: Mapping[str, Any], label_shape: tuple[int, ...], task: Any
         some = values[numpy.linspace(0, len(values) - 1, TRACED_LABELS).astype(int)]
         some = some.astype(float if values.dtype.kind == "f" else int).reshape(-1, *label_shape)
         use = label_use(loss, some)
-        # A loss that takes the other labels for indices may replace a negative one, and then mask its samples.
-        if (len(values) > 2 and values[1] == 0 and not use.takes_indices
-                and label_use(loss, some.clip(0)).takes_indices):
-            use = use._replace(takes_indices=True, ignored=int(values[0]))
     has_fractions = values.dtype.kind == "f" and bool((values % 1).any())
     may_be_soft = has_fractions and 0 <= values[0] and values[-1] <= 1
     is_named = isinstance(loss, str)

@@ -61,6 +61,13 @@ class _AnyModule(torch.nn.Linear):
         return self
 
 
+def _hides_negative_label(passed: torch.Tensor, labels: torch.Tensor) -> bool:
+    """Whether the loss has replaced the lowest label with one of the others, as it does to mask those samples."""
+    is_kept = labels != labels.min()
+    return bool(labels.min() < 0 and passed.shape == labels.shape and torch.equal(passed[is_kept], labels[is_kept])
+                and torch.isin(passed[~is_kept], labels[is_kept]).all())
+
+
 def label_use(loss: Any, labels: Any) -> LabelUse:
     """Calls a copy of the loss on some labels, in the shape of a batch. A loss that fails tells nothing."""
     given = torch.as_tensor(labels)
@@ -80,6 +87,8 @@ def label_use(loss: Any, labels: Any) -> LabelUse:
             for label in (all_labels.min(), all_labels.max()):
                 if function in _OF_INDICES and len(passed) and torch.equal(passed, all_labels[all_labels != label]):
                     is_same, ignored = True, int(label)
+            if function in _OF_INDICES and _hides_negative_label(passed, all_labels):
+                is_same, ignored = True, int(all_labels.min())
             found = LabelUse(function not in _OF_INDICES, is_same and function in _OF_INDICES,
                              is_same and function in _OF_PROBABILITIES, ignored)
             raise _Found()

@@ -175,19 +175,24 @@ class Session(BaseSession):
 
     def _lend(self, method: Callable[..., Any], writable: tuple[bool, ...], *rest: Any) -> None:
         """Calls a method with views of the first vectors. Refuses two mistakes that would silently train otherwise."""
-        views = [self._vector(*each) for each in enumerate(writable)]
-        lent = self._lent = [weakref.ref(view) for view in views]
+        # Nothing shows who keeps an alias of a tensor, so tensors are copies.
+        are_copies = self._class.tensors
+        views = [self._vector(*each).clone() if are_copies else self._vector(*each) for each in enumerate(writable)]
+        lent = self._lent = [] if are_copies else [weakref.ref(view) for view in views]
         result = method(*views, *rest)
         if isinstance(result, type(views[0])) and not any(result is view for view in views):
             raise Refusal(f"{_name(method)} has returned an array, but must change its arguments in place, as in "
                           "model += change or model[:] = values")
+        for index in range(len(views) if are_copies else 0):
+            if writable[index]:
+                self._vector(index).copy_(views[index].detach())
         del views, result
         # A slice or a tensor of a view keeps the view alive too, but so does garbage.
         if _any_alive(lent):
             gc.collect()
             if _any_alive(lent):
                 raise Refusal(f"{_name(method)} has kept an array that is valid only during the call; keep a copy, as "
-                              f"in self.last = message.{'clone' if self._class.tensors else 'copy'}()")
+                              "in self.last = message.copy()")
 
     def _done(self, result: bytes | None) -> bytes:
         records, self._records = self._records, []
@@ -219,7 +224,7 @@ class Session(BaseSession):
                              f"at least 0, not {model.shape}, {gradient.shape} and {learning_rate}")
         indices = [_MODEL, _OPERAND]
         for own, array, spare in ((_MODEL, model, _SPARE_MODEL), (_OPERAND, gradient, _SPARE_OPERAND)):
-            if array is not self._lent[own]():
+            if not self._lent or array is not self._lent[own]():
                 self._vector(spare)[:] = array
                 indices[own] = spare
         self._ask(struct.pack(">bbbd", _STEP, *indices, learning_rate))

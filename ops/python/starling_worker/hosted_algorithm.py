@@ -2,7 +2,8 @@
 from __future__ import annotations
 
 import contextlib
-from typing import Any
+import random
+from typing import Any, Callable
 
 import torch
 
@@ -13,13 +14,19 @@ from .vectors import UserFailure, Vectors
 class HostedAlgorithm(algorithm.Session):
     """Java's calls arrive among the queued operations: `describe`, `bind`, and then those of the base class."""
 
-    def __init__(self, channel: Channel, vectors: Vectors, undo: contextlib.ExitStack) -> None:
+    def __init__(self, channel: Channel, vectors: Vectors, seed: Callable[[int], None],
+                 undo: contextlib.ExitStack) -> None:
+        """`seed` seeds the global generators."""
         super().__init__(channel)
-        self._vectors, self._undo = vectors, undo
+        self._vectors, self._seed, self._undo = vectors, seed, undo
+        self._seeds: random.Random | None = None
         self._answer: bytes | None = None
 
     def call(self, request: bytearray) -> bytes:
         method, _, argument = bytes(request).partition(b"\0")
+        if self._seeds and method != b"answer":
+            # The model's batches seed the same generators, and every evaluation with the same number.
+            self._seed(self._seeds.getrandbits(63))
         try:
             result = getattr(self, method.decode())(argument)
         except BaseException as error:
@@ -30,6 +37,11 @@ class HostedAlgorithm(algorithm.Session):
         length, *addresses = map(int, texts(argument))
         self._tensors = [self._vectors.view(address, length) for address in addresses]
 
+    def create(self, request: bytes) -> bytes:
+        result = super().create(request)
+        self._seeds = self._seeds or random.Random(random.getrandbits(64))
+        return result
+
     def answer(self, argument: bytes) -> None:
         self._answer = argument
 
@@ -37,7 +49,7 @@ class HostedAlgorithm(algorithm.Session):
         return code.load_beside(path, name, self._undo)
 
     def _vector(self, index: int, writable: bool = True) -> torch.Tensor:
-        return self._tensors[index].detach()
+        return self._tensors[index]
 
     def _receive_answer(self) -> bytes:
         """Runs the operations that precede the answer, such as those of the optimizer."""

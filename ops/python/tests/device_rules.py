@@ -8,7 +8,10 @@ class OnArrays(starling.GossipAlgorithm):
 
     def step(self, model, gradient, learning_rate, optimizer):
         optimizer.step(model, gradient + self.earlier / len(self.context.neighbours()), learning_rate)
-        self.earlier[:] = gradient
+        self.keep(gradient)
+
+    def keep(self, gradient):
+        self.earlier = gradient.copy()
 
     def on_message(self, model, message, sender, age):
         model += (message - model) / (2 + age)
@@ -20,7 +23,5 @@ class OnTensors(OnArrays):
     def write_message(self, model, message, peer):
         message.clamp_(-100, 100)
 
-
-class Keeps(OnTensors):
-    def on_message(self, model, message, sender, age):
-        self.last = message[:10]
+    def keep(self, gradient):
+        self.earlier = gradient.detach()

@@ -63,6 +63,7 @@ def gathered(output, target):
     ([0, -100, 2], nn.CrossEntropyLoss(), [0, 1, 2], [0, -100, 2]),
     ([0, -100, 2], None, [0, 1, 2], [0, -100, 2]),
     ([0, -1, 1], masked, [0, 1], [0, -1, 1]),
+    ([0, -1, 1], lambda output, target: functional.cross_entropy(output, target % 3), [-1, 0, 1], [0, -1, 1]),
     ([0, 255, 1], nn.CrossEntropyLoss(ignore_index=255), [0, 1], [0, 255, 1]),
     ([0, -1, 1], penalized, [0, 1], [0, -1, 1])])
 def test_the_loss_decides_on_the_classes_and_on_the_labels_that_it_is_given(labels, loss, classes, given, as_dataset):
@@ -296,6 +297,18 @@ def test_classes_are_matched_through_the_users_own_datasets_unless_these_change_
     for each in (Wrapper(torch.utils.data.Subset(test, range(20))), Subclass("test", test.transform), Wrapper(test, 1)):
         assert batch_of(stored(train, test=each), 36, 48).targets.tolist() == [1, 2]
     assert test[0][1] == 0
+
+
+def test_a_dataset_with_a_folder_that_gives_no_labels_is_left_alone():
+    class Mixing(Wrapper):
+        def __getitem__(self, index):
+            image, label = self.subset[index]
+            return image + self.textures[0][0], label
+
+    train = Mixing(image_folder("train", "bc"))
+    train.textures = image_folder("textures", "a")
+
+    assert stored(train).classes == [0, 1]
 
 
 def test_a_loss_in_the_name_of_the_model_counts_as_the_argument():

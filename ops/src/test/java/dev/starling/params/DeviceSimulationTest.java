@@ -120,8 +120,6 @@ class DeviceSimulationTest {
     assertThat(onDevice.traffic.readBytes()).isZero();
     new Simulation("plain", RULES + "OnTensors").requireSameAs(onArrays);
     new Simulation("plain" + ON_DEVICE, RULES + "OnArrays").requireSameAs(onArrays);
-    assertThatThrownBy(() -> new Simulation("plain" + ON_DEVICE, RULES + "Keeps"))
-        .hasMessageContaining("message.clone()");
   }
 
   @Test

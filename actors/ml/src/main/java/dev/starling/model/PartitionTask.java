@@ -182,7 +182,7 @@ public final class PartitionTask implements LocalTask {
     } else {
       ((Network) model).beforeBatch(random, regularization.value());
     }
-    if (torch != null && torch.queuesBatches()) {
+    if (torch != null && torch.device().isPresent()) {
       torch.expectNext(nextRows(), RandomStream.restored(random.state()));
     }
     own.putBack(theta);
