@@ -2,7 +2,6 @@ package dev.starling.python;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.starling.params.Device;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -67,7 +66,7 @@ public final class PythonWorker implements AutoCloseable {
   private int deaths;
   private long replacedNs;
 
-  /** The calls of a {@link #link} whose results have not been read. */
+  /** The calls of {@link #post} whose results have not been read. */
   private int unanswered;
 
   /** The time per row of the latest batch. */
@@ -152,34 +151,31 @@ public final class PythonWorker implements AutoCloseable {
   }
 
   /**
-   * Returns a link that calls a method without waiting for each result. No other call may be made
-   * while a result is outstanding. Once the process has ended, the link fails at once.
+   * Begins a call, whose result {@link #receive} returns. Results come in the order of the calls,
+   * and no other kind of call may be made while one is outstanding.
+   *
+   * @throws PythonException at once if the process has ended
    */
-  public Device.Link link(String method) {
-    return new Device.Link() {
-      @Override
-      public void post(byte[] request) {
-        requireLive();
-        unanswered++;
-        watched(
-            method,
-            false,
-            0,
-            () -> {
-              process.post(method, request);
-              return null;
-            });
-      }
+  public void post(String method, byte[] argument) {
+    requireLive();
+    unanswered++;
+    watched(
+        method,
+        false,
+        0,
+        () -> {
+          process.post(method, argument);
+          return null;
+        });
+  }
 
-      @Override
-      public byte[] receive() {
-        requireLive();
-        watch.requireOpen();
-        unanswered--;
-        // Nothing tells the first batch from the operations before it.
-        return watched(method, true, 0, process::receive);
-      }
-    };
+  /** Waits for the result of the oldest {@link #post}, and throws as {@link #call} does. */
+  public byte[] receive(String method) {
+    requireLive();
+    watch.requireOpen();
+    unanswered--;
+    // Nothing tells the first batch from the calls before it.
+    return watched(method, true, 0, process::receive);
   }
 
   private void requireLive() {

@@ -1,6 +1,7 @@
 package dev.starling.algorithm;
 
 import dev.starling.params.AdamKernel;
+import dev.starling.params.Device;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
@@ -114,7 +115,7 @@ public final class AdamOptimizer implements Optimizer {
    */
   public boolean mixSecondMoment(int offset, ParameterView received, double weight) {
     float factor = (float) (secondMomentWeight() / weight);
-    for (int i = 0, count = received.isGuarded() ? 0 : received.length(); i < count; i++) {
+    for (int i = 0, count = Device.guards(received) ? 0 : received.length(); i < count; i++) {
       float value = received.get(i);
       if (!(value >= 0 && value * factor <= Float.MAX_VALUE)) {
         return false;

@@ -1,5 +1,6 @@
 package dev.starling.algorithm;
 
+import dev.starling.params.Device;
 import dev.starling.params.ParameterVector;
 
 /**
@@ -31,7 +32,7 @@ final class MomentFlush {
 
   /** Zeroes the entries of a velocity or first moment that are negligible beside those of θ. */
   static void flushMean(ParameterVector mean, ParameterVector theta) {
-    if (mean.isOnDevice()) {
+    if (Device.holds(mean)) {
       return;
     }
     for (int i = 0; i < mean.length(); i++) {
@@ -43,7 +44,7 @@ final class MomentFlush {
 
   /** Zeroes the negligible entries of Adam's second moment. */
   static void flushSquare(ParameterVector square) {
-    if (square.isOnDevice()) {
+    if (Device.holds(square)) {
       return;
     }
     for (int i = 0; i < square.length(); i++) {

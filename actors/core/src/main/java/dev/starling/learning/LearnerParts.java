@@ -21,6 +21,7 @@ import dev.starling.learning.mixing.ReturnSilence;
 import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.VersionSettings;
+import dev.starling.params.Device;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
@@ -195,7 +196,7 @@ record LearnerParts(
     protocol.save(out);
     counters.save(out);
     averaging.save(out);
-    if (theta.isLost()) {
+    if (Device.hasLost(theta)) {
       // Its NaNs must not replace an earlier checkpoint.
       throw new IllegalStateException("the model has ended with the worker that held it");
     }

@@ -122,8 +122,32 @@ public final class Device implements Arithmetic {
     return calls.get();
   }
 
-  synchronized boolean isLost() {
+  /** Returns whether a vector is on any device. */
+  public static boolean holds(ParameterVector vector) {
+    return vector.isOnDevice();
+  }
+
+  /** Returns whether a vector is on a device that has ended, after waiting for its queue. */
+  public static boolean hasLost(ParameterVector vector) {
+    return holds(vector) && vector.device().hasEnded();
+  }
+
+  private synchronized boolean hasEnded() {
     return queue.flush().orNull() == null;
+  }
+
+  /**
+   * Copies a vector's values to the JVM, so that reading them needs no device until they change.
+   *
+   * @return false if values are lost
+   */
+  public static boolean fetch(ParameterVector vector) {
+    return vector.fetch();
+  }
+
+  /** Returns whether values are on a device that keeps them finite, and so need no check. */
+  public static boolean guards(ParameterView values) {
+    return values.isCurrentOnDevice() && values.device().guardsVectors();
   }
 
   /** Queues a training batch at θ, which is only read. The process knows where its results go. */

@@ -74,7 +74,7 @@ public final class Kernels {
   public static boolean isSane(ParameterView values, float bound) {
     boolean isKnown =
         values.isCurrentOnDevice()
-            ? values.isGuarded()
+            ? Device.guards(values)
             : ShortVectors.areFarBelow(values.address(), values.length(), bound);
     return isKnown || absoluteSum(values) <= bound;
   }

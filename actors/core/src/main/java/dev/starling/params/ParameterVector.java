@@ -323,26 +323,11 @@ public final class ParameterVector implements AutoCloseable {
     return address + (long) offset * Float.BYTES;
   }
 
-  /** Returns whether the values are on a {@link Device}. Internal to Starling. */
-  public boolean isOnDevice() {
+  boolean isOnDevice() {
     return whole.deviceCopy != null;
   }
 
-  /**
-   * Returns whether the vector's {@link Device} has ended, after waiting for its queue. Internal to
-   * Starling.
-   */
-  public boolean isLost() {
-    return isOnDevice() && device().isLost();
-  }
-
-  /**
-   * Copies the values from their {@link Device}, if any, so that reading them needs it no more
-   * until they change. Internal to Starling.
-   *
-   * @return false if values are lost
-   */
-  public boolean fetch() {
+  boolean fetch() {
     return !isOnDevice() || whole.deviceCopy.fetchAll();
   }
 

@@ -62,11 +62,6 @@ public final class ParameterView {
     return device() == null ? address : vector.addressOf(offsetInVector, length);
   }
 
-  /** Returns whether the values are on a device that keeps them finite, and need no check. */
-  public boolean isGuarded() {
-    return isCurrentOnDevice() && device().guardsVectors();
-  }
-
   /** Returns false for what the JVM has written, such as a decoded frame. */
   boolean isCurrentOnDevice() {
     return vector != null && vector.isCurrentOnDevice(offsetInVector, length);

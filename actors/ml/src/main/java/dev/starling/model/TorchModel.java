@@ -81,7 +81,7 @@ public final class TorchModel implements LibraryModel {
       boolean hasLearners,
       Optional<DivergenceSettings> guard) {
     this.guard = guard.filter(_ -> spec.usesDevice());
-    device = spec.usesDevice() ? new Device(worker.link("queue"), this.guard.isPresent()) : null;
+    device = spec.usesDevice() ? new Device(new WorkerLink(worker), this.guard.isPresent()) : null;
     this.worker = worker;
     this.spec = spec;
     this.classes = classes;
@@ -120,6 +120,18 @@ public final class TorchModel implements LibraryModel {
                 .mapToObj(Long::toString)
                 .toArray(String[]::new);
     calling(() -> worker.setUp("bind", vectors));
+  }
+
+  private record WorkerLink(PythonWorker worker) implements Device.Link {
+    @Override
+    public void post(byte[] request) {
+      worker.post("queue", request);
+    }
+
+    @Override
+    public byte[] receive() {
+      return worker.receive("queue");
+    }
   }
 
   private ParameterVector newVector() {

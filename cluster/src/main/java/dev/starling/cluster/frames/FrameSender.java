@@ -12,6 +12,7 @@ import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.measure.LaneCounter;
+import dev.starling.params.Device;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.wire.FrameWriter;
@@ -290,7 +291,7 @@ public final class FrameSender {
     int most = FrameWriter.maxParametersPerFrame(room.maxFrameBytes());
     int left = parametersEnd - parametersSent;
     int count = isRemote ? planQuantized(left, most) : Math.min(left, most);
-    if (parameters.isOnDevice()) {
+    if (Device.holds(parameters)) {
       // Waits for the device now, because a claimed frame holds up its whole stream.
       slice.wrap(parameters, parametersSent, count).address();
     }

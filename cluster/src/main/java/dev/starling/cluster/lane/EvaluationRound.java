@@ -10,6 +10,7 @@ import dev.starling.measure.LearnerScore;
 import dev.starling.measure.ScoredModels;
 import dev.starling.measure.ValidationPoint;
 import dev.starling.model.Evaluation;
+import dev.starling.params.Device;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -60,7 +61,7 @@ final class EvaluationRound implements Runnable {
     try {
       Learner learner = next.learner();
       if (learner.state() != LearnerState.CLOSED
-          && (!learner.model().isLost() || run.keepsModel(learner))) {
+          && (!Device.hasLost(learner.model()) || run.keepsModel(learner))) {
         score(next);
       }
       onScored.run();

@@ -14,6 +14,7 @@ import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.measure.LinkTable;
 import dev.starling.measure.ScoredModels;
+import dev.starling.params.Device;
 import dev.starling.params.ParameterVector;
 import dev.starling.timeline.Timeline;
 import dev.starling.timeline.Track;
@@ -422,7 +423,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   }
 
   private static boolean isLost(Learner learner) {
-    return !learner.model().fetch();
+    return !Device.fetch(learner.model());
   }
 
   /**

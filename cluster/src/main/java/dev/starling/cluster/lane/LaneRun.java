@@ -29,6 +29,7 @@ import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LinkLog;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.model.Evaluation;
+import dev.starling.params.Device;
 import dev.starling.run.InputLog;
 import dev.starling.run.LearnerHost;
 import dev.starling.run.RunDescription;
@@ -456,7 +457,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
 
   /** Fetches a model from its device, and fails the run if it has ended with that. */
   boolean keepsModel(Learner learner) {
-    if (learner.state() == LearnerState.CLOSED || learner.model().fetch()) {
+    if (learner.state() == LearnerState.CLOSED || Device.fetch(learner.model())) {
       return true;
     }
     if (!hasFailed) {

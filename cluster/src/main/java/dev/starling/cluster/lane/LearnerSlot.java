@@ -17,6 +17,7 @@ import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerActivity;
+import dev.starling.params.Device;
 import dev.starling.run.InputLog;
 import dev.starling.run.LearnerHost;
 import dev.starling.timeline.Occupation;
@@ -111,7 +112,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   boolean isSaveable() {
     return !hasFailed
         && (learner.state().isActive() || presence.stoppedActive())
-        && !learner.parameters().isLost();
+        && !Device.hasLost(learner.parameters());
   }
 
   /**
