@@ -124,7 +124,8 @@ final class DeviceQueue {
 
   /** Copies the values of a reply into the JVM's memory. */
   static void copy(ByteBuffer values, long hostAddress) {
-    UnsafeApi.copyMemory(values.array(), BYTE_ARRAY_BASE, null, hostAddress, values.remaining());
+    long from = BYTE_ARRAY_BASE + values.arrayOffset();
+    UnsafeApi.copyMemory(values.array(), from, null, hostAddress, values.remaining());
   }
 
   /** Returns the number that a reduction has replied. */
