@@ -39,6 +39,11 @@ class Objects:
         self._folder, self._saved = folder, saved or {}
         given = {name: value for name, value in arguments.items() if value is not None}
         self._model_options = {name: given.pop(name) for name in MODEL_OPTIONS if name in given}
+        if callable(given.get("optimizer")):
+            self._model_options["optimizer"] = given.pop("optimizer")
+        elif "optimizer" in given and not isinstance(given["optimizer"], str):
+            raise wrong_argument("optimizer", given["optimizer"], "a name, a class of torch.optim, or a function that "
+                                 "makes an optimizer for a model")
         self.has_model = any(map(_is_python_model, _values_of("run.model", given)))
         if self._model_options and not self.has_model:
             raise TypeError(f"'{next(iter(self._model_options))}' needs a PyTorch module or function as 'model'")
@@ -102,10 +107,12 @@ class Objects:
         options = {spelled(name): value for name, value in self._model_options.items()}
         if isinstance(options.get("shape"), (tuple, list)):
             options["shape"] = "x".join(map(str, options["shape"]))
-        loss = options.get("loss")
+        loss, optimizer = options.get("loss"), options.get("optimizer")
         if isinstance(model, str):
             if loss is not None and not isinstance(loss, str):
                 raise wrong_argument("loss", loss, f"the name of a function in the file of {model}")
+            if optimizer is not None:
+                raise wrong_argument("optimizer", optimizer, f"a name, or the option {model}?optimizer=NAME")
         else:
             objects = {name_of(model): self._with_features(model)}
             if loss is not None:
@@ -114,7 +121,10 @@ class Objects:
                                          "torch.nn.L1Loss()")
                 options["loss"] = name_of(loss) + "_" * (name_of(loss) in objects)
                 objects[options["loss"]] = loss
-            model = self._code(objects, argument if loss is None else f"{argument}' or 'loss")
+            if optimizer is not None:
+                options["optimizer"] = name_of(optimizer) + "_optimizer" * (name_of(optimizer) in objects)
+                objects[options["optimizer"]] = optimizer
+            model = self._code(objects, "' or '".join([argument, *sorted(options.keys() & {"loss", "optimizer"})]))
         for name, value in options.items():
             if not re.fullmatch(r"[\w:]+", str(value)):
                 raise ValueError(f"'{name.replace('-', '_')}' must be a name, was {value!r}")

@@ -37,6 +37,8 @@ def train(data: Any = None, **options: Any) -> Run:
         model: also a `torch.nn.Module`, whose weights are the start, or a function or class that makes one.
         loss, device, autocast, shape, batch_norm: the options of such a model. `loss` is a function of the outputs and
             the targets, and `shape` a tuple.
+        optimizer: also a class of `torch.optim`, or a function that makes
+            [optimizers and schedulers](own-models.md#your-own-optimizer) for such a model.
         algorithm: also a subclass of one of the algorithm classes.
         split: also a list of indices into `data` per learner, or a dict of them. Its keys are sorted, by value if all
             are integers or their texts.

@@ -79,6 +79,12 @@ def load(path: str, name: str) -> Any:
     return _loaded.get(name)
 
 
+def defined(name: str) -> Any:
+    """Returns another object of the file that is loaded, even if the file has changed since."""
+    assert _loaded is not None
+    return _loaded.get(name)
+
+
 def load_beside(path: str, name: str, undo: contextlib.ExitStack) -> Any:
     """Like `load`, for a second file. The first stays loaded, and `undo` forgets the second."""
     file = _File(os.path.abspath(path))

@@ -8,7 +8,7 @@ from typing import Any, Callable
 import torch
 
 from . import Channel, algorithm, code, describe, texts
-from .vectors import UserFailure, Vectors
+from .vectors import Vectors
 
 
 class HostedAlgorithm(algorithm.Session):
@@ -22,15 +22,11 @@ class HostedAlgorithm(algorithm.Session):
         self._seeds: random.Random | None = None
         self._answer: bytes | None = None
 
-    def call(self, request: bytearray) -> bytes:
-        method, _, argument = bytes(request).partition(b"\0")
+    def call(self, method: bytes, argument: bytes) -> bytes:
         if self._seeds and method != b"answer":
             # The model's batches seed the same generators, and every evaluation with the same number.
             self._seed(self._seeds.getrandbits(63))
-        try:
-            result = getattr(self, method.decode())(argument)
-        except BaseException as error:
-            raise UserFailure() from error
+        result = getattr(self, method.decode())(argument)
         return result.encode() if isinstance(result, str) else result or b""
 
     def bind(self, argument: bytes) -> None:

@@ -25,10 +25,11 @@ from .check import Check
 from .dataset import Samples
 from .instance import Instance, Recipe
 from .objective import Batch
+from .optimizers import LearnerOptimizers
 from .prefetch import Prefetcher, Reader
 from .queued import QueuedTraining
 from .replica import Repeat, Replica
-from .vectors import Vectors
+from .vectors import UserFailure, Vectors
 
 # The seed, the learner, the number of rows, and whether they have weights.
 _REQUEST = struct.Struct(">QiIi")
@@ -72,10 +73,10 @@ class Session(BaseSession):
         if options.get("device", "cpu") != "cpu":
             devices.prefer_deterministic_kernels(self._undo)
         device = devices.choose(options.get("device", "cpu"), has_learners == "true", self._undo)
-        self._vectors = Vectors(device, self._train_queued, lambda request: self._algorithm.call(request))
+        self._vectors = Vectors(device, self._train_queued, self._call_queued)
         autocast = getattr(torch, options["autocast"]) if "autocast" in options else None
         self._recipe = Recipe(name, options.get("loss"), int(features), int(classes), device, autocast)
-        self._seed = int(seed)
+        self._seed, self._optimizer_name = int(seed), options.get("optimizer")
         # What the file draws at its top level must not depend on the run that loads it first.
         self._recipe.seed(0)
         instance = self._make(self._seed)
@@ -89,13 +90,15 @@ class Session(BaseSession):
         return Instance(self._recipe, functools.partial(code.load, self._path), seed)
 
     def bind(self, argument: bytes) -> None:
-        """The argument has the length and the addresses of θ and the gradient, unless they are shared."""
+        """The argument has the length and the addresses of the vectors, unless they are shared: θ, the gradient, and
+        one for the user's optimizer if there is any.
+        """
         *vectors, inputs, targets, self._weights, predictions = (
             torch.frombuffer(memory, dtype=torch.float32) for memory in self.shared)
         if argument:
             length, *addresses = map(int, texts(argument))
             vectors = [self._vectors.view(address, length) for address in addresses]
-        self._theta, gradient = vectors
+        self._theta, gradient, *self._direction = vectors
         features = inputs.view(-1, *self._shape)
         # Slicing takes a twentieth of a small model's step. The user's code gets aliases, which it may reshape.
         self._rows = functools.lru_cache(4)(lambda rows: (features[:rows], targets[:rows]))
@@ -132,10 +135,18 @@ class Session(BaseSession):
         except Repeat:
             return None
         self._has_trained = True
+        self._note_missing(learner, missing)
         return _reply(loss, missing)
 
     def queue(self, operations: bytes) -> bytes | None:
         return self._vectors.run(operations)
+
+    def _call_queued(self, request: bytearray) -> bytes:
+        method, _, argument = bytes(request).partition(b"\0")
+        try:
+            return self.optimizer(argument) if method == b"optimizer" else self._algorithm.call(method, argument)
+        except BaseException as error:
+            raise UserFailure() from error
 
     @functools.cached_property
     def _algorithm(self) -> Any:
@@ -160,7 +171,21 @@ class Session(BaseSession):
         if start < len(request) and self._samples is not None and self._samples.trains_on_dataset:
             next_seed, *next_rows = struct.unpack_from(f"=Q{rows}i", request, start)
             self._prefetcher.start(learner, next_seed, next_rows)
+        self._note_missing(learner, result[1])
         return learner, *result
+
+    def _note_missing(self, learner: int, missing: list[int]) -> None:
+        if self._optimizer_name:
+            self._optimizers.missing[learner] = missing
+
+    def optimizer(self, request: bytes) -> bytes:
+        return self._optimizers.call(request)
+
+    @functools.cached_property
+    def _optimizers(self) -> LearnerOptimizers:
+        """A saved model predicts without them."""
+        name = str(self._optimizer_name)
+        return LearnerOptimizers(name, code.defined(name), self._replica, *self._direction)
 
     def _after_reply(self) -> None:
         if self._has_trained:

@@ -1,7 +1,8 @@
 """Lays the tensors of a module out in one vector θ, and makes them views of it. docs/formats.md has the layout."""
 from __future__ import annotations
 
-from typing import Any, Iterable, NamedTuple
+import contextlib
+from typing import Any, Iterable, Iterator, NamedTuple
 
 import torch
 from starling._torch_tensors import Alias, Entry, find_aliases, is_dense, smallest_within
@@ -181,6 +182,24 @@ class ModuleTensors:
         self._adopt_changes()
         self._push()
         return missing
+
+    def slopes_in(self, vector: Tensor) -> list[tuple[int, Tensor, Tensor]]:
+        """Returns the index, the tensor and the place in a vector of each trained part."""
+        views = self._views(vector[:len(self.theta)])
+        return [(index, tensor, views[id(tensor)]) for index, tensor, _ in self._slopes]
+
+    @contextlib.contextmanager
+    def with_gradients(self, slopes: list[tuple[int, Tensor, Tensor]], missing: Iterable[int]) -> Iterator[None]:
+        """Sets `grad` for an optimizer, from the result of `slopes_in`, and takes over what that does to θ."""
+        skipped = set(missing)
+        for index, tensor, slope in slopes:
+            tensor.grad = None if index in skipped else slope
+        try:
+            yield
+        finally:
+            for _, tensor, _ in slopes:
+                tensor.grad = None
+            self._adopt_changes()
 
     def rebind(self) -> None:
         """Makes the tensors views of θ again, after a call whose changes do not count."""

@@ -50,6 +50,7 @@ _OPERATIONS: list[tuple[int, int, Any]] = [
     (0, 0, "_select"),
     (1, 0, "_train"),
     (0, 0, "_call"),
+    (1, 1, "_clip"),
 ]
 _ARGUMENTS = [struct.Struct(f"={addresses}q{floats}f") for addresses, floats, _ in _OPERATIONS]
 
@@ -72,10 +73,10 @@ class Vectors:
 
         Args:
             train: gets the address of θ and a batch.
-            call: gets a request for a user's algorithm, and may call `run` again.
+            call: gets a request for a user's algorithm or optimizer, and may call `run` again.
         """
         self.masks: dict[int, Ranges] = {}
-        self._device, self._train_at, self._call_algorithm = device, train, call
+        self._device, self._train_at, self._call_user = device, train, call
         self._vectors: dict[int, Tensor] = {}
         self._mask: Ranges | None = None
         self._is_broken = False
@@ -161,4 +162,8 @@ class Vectors:
         return self._train_at(address, self._payload(size))
 
     def _call(self, size: int) -> bytes:
-        return self._call_algorithm(self._payload(size))
+        return self._call_user(self._payload(size))
+
+    def _clip(self, count: int, address: int, max_norm: float) -> None:
+        x = self.view(address, count)
+        x.mul_((max_norm / (x.norm() + 1e-6)).clamp_(max=1))

@@ -340,6 +340,22 @@ def test_a_passed_module_is_the_start_of_sgd_on_the_own_loss_and_from_continues_
         torch.testing.assert_close(dict(run.model.state_dict()), dict(module.state_dict()), atol=1e-5, rtol=0)
 
 
+@pytest.mark.parametrize("make", [torch.optim.RMSprop, lambda params, lr: torch.optim.Adagrad(params, lr)])
+def test_a_class_or_a_function_as_the_optimizer_takes_the_steps_at_the_stated_rate(make):
+    x = torch.randn(8, 3)
+    data, module = (x, x.sum(1)), nn.Sequential(nn.Linear(3, 1), nn.Flatten(0))
+
+    run = starling.simulate(data, model=module, loss=nn.MSELoss(), optimizer=make, lr=0.02, test=data, validation=data,
+                            learners=1, batch=8, updates=3, **QUICK)
+
+    optimizer = make(module.parameters(), lr=0.02)
+    for _ in range(3):
+        optimizer.zero_grad()
+        nn.MSELoss()(module(x), data[1]).backward()
+        optimizer.step()
+    torch.testing.assert_close(dict(run.model.state_dict()), dict(module.state_dict()), atol=1e-5, rtol=0)
+
+
 def test_an_exception_in_the_users_code_reaches_the_caller_with_its_traceback():
     def broken_loss(outputs, targets):
         raise KeyError("no such key")

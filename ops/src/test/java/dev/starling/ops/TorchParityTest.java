@@ -40,8 +40,8 @@ class TorchParityTest {
     System.setProperty(PythonWorker.PROPERTY, Pytest.CURRENT);
     System.out.println("seed " + SEED);
     RandomStream random = RandomStream.restored(SEED);
-    writeTable("train.csv", 400, random);
-    writeTable("test.csv", 100, random);
+    writeTable(folder.resolve("train.csv"), 400, random);
+    writeTable(folder.resolve("test.csv"), 100, random);
     Path code = Files.copy(Path.of("python/tests/parity_models.py"), folder.resolve("models.py"));
     plain =
         new ProcessBuilder(Pytest.CURRENT, "-B", "" + code)
@@ -58,7 +58,7 @@ class TorchParityTest {
   }
 
   /** The class is the sign of the first of 16 features. */
-  private static void writeTable(String name, int count, RandomStream random) throws IOException {
+  static void writeTable(Path file, int count, RandomStream random) throws IOException {
     StringBuilder rows = new StringBuilder("a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,y\n");
     for (int row = 0; row < count; row++) {
       rows.append((row % 2 - 0.5) * (1 + random.nextDouble()));
@@ -67,7 +67,7 @@ class TorchParityTest {
       }
       rows.append(',').append(row % 2).append('\n');
     }
-    Files.writeString(folder.resolve(name), rows);
+    Files.writeString(file, rows);
   }
 
   static Stream<String> unusualModules() {

@@ -101,6 +101,16 @@ public abstract class LocalAlgorithm implements Optimizer {
   }
 
   @Override
+  public void observeProgress(long meanSteps, double share) {
+    local.observeProgress(meanSteps, share);
+  }
+
+  @Override
+  public double rateShare() {
+    return local.rateShare();
+  }
+
+  @Override
   public void scaleDecay(double factor) {
     local.scaleDecay(factor);
   }

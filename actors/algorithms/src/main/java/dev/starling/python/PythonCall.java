@@ -48,6 +48,7 @@ public record PythonCall(
     String subject =
         switch (method) {
           case "train", "queue" -> "a training batch";
+          case "optimizer" -> "a call of the optimizer";
           case "predict" -> "an evaluation batch";
           case "build", "describe" -> "the import of the code";
           case "open_dataset" -> "the opening of the data set";

@@ -19,8 +19,8 @@ import dev.starling.params.TensorMask;
  *  θ ← (1 − s·d)·θ − s·m̂/(√v̂ + ε)
  * </pre>
  *
- * <p>All operations are element-wise, with β₁ = 0.9 by default, β₂ = 0.999 and ε = 10⁻⁸ as in the
- * paper. No parameter moves by much more than s in a step, whatever the scale of its gradient.
+ * <p>All operations are element-wise, with β₁ = 0.9 and β₂ = 0.999 by default, and ε = 10⁻⁸ as in
+ * the paper. No parameter moves by much more than s in a step, whatever the scale of its gradient.
  *
  * <p><em>Under gossip.</em> Mixing leaves m and v unchanged: they are moving averages over about 10
  * and 1,000 gradients and remain valid near the new θ, whereas other learners' moments would be as
@@ -31,10 +31,11 @@ import dev.starling.params.TensorMask;
  * Owns m and v.
  */
 public final class AdamOptimizer implements Optimizer {
-  private static final double SQUARE_DECAY = 0.999;
+  public static final double DEFAULT_SQUARE_DECAY = 0.999;
   private static final float EPSILON = 1e-8f;
 
   private final double meanDecay;
+  private final double squareDecay;
   private final double weightDecay;
   private final AdamKernel kernel;
   private final ParameterVector mean;
@@ -54,9 +55,17 @@ public final class AdamOptimizer implements Optimizer {
    * @param momentum β₁, in [0, 1)
    */
   public AdamOptimizer(double momentum, double weightDecay, int parameters) {
+    this(momentum, DEFAULT_SQUARE_DECAY, weightDecay, parameters);
+  }
+
+  /**
+   * @param squareDecay β₂, in [0, 1)
+   */
+  public AdamOptimizer(double momentum, double squareDecay, double weightDecay, int parameters) {
+    this.squareDecay = squareDecay;
     this.meanDecay = momentum;
     this.weightDecay = weightDecay;
-    this.kernel = new AdamKernel(momentum, SQUARE_DECAY, parameters);
+    this.kernel = new AdamKernel(momentum, squareDecay, parameters);
     this.mean = ParameterVector.allocate(parameters);
     this.square = ParameterVector.allocate(parameters);
   }
@@ -64,7 +73,7 @@ public final class AdamOptimizer implements Optimizer {
   @Override
   public void step(ParameterVector theta, ParameterVector along, double size) {
     zerosInMean *= meanDecay;
-    zerosInSquare *= SQUARE_DECAY;
+    zerosInSquare *= squareDecay;
     if (trained.equals(TensorMask.ALL)) {
       step(theta, along, mean, square, size);
     } else {
@@ -89,6 +98,11 @@ public final class AdamOptimizer implements Optimizer {
         (float) (size / (1 - zerosInMean)),
         (float) (1 / Math.sqrt(1 - zerosInSquare)),
         EPSILON);
+  }
+
+  @Override
+  public double momentum() {
+    return meanDecay;
   }
 
   @Override

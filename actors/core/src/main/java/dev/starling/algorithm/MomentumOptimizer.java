@@ -16,6 +16,7 @@ import dev.starling.params.TensorMask;
  * 0.03 matches 0.3 without momentum. Owns v.
  */
 public final class MomentumOptimizer implements Optimizer {
+  private final double exactMomentum;
   private final float momentum;
   private final float weightDecay;
   private final ParameterVector velocity;
@@ -26,6 +27,7 @@ public final class MomentumOptimizer implements Optimizer {
    * @param momentum β, in (0, 1)
    */
   public MomentumOptimizer(double momentum, double weightDecay, int parameters) {
+    this.exactMomentum = momentum;
     this.momentum = (float) momentum;
     this.weightDecay = (float) weightDecay;
     this.velocity = ParameterVector.allocate(parameters);
@@ -56,6 +58,11 @@ public final class MomentumOptimizer implements Optimizer {
   @Override
   public void restrictTo(TensorMask tensors) {
     trained = tensors;
+  }
+
+  @Override
+  public double momentum() {
+    return exactMomentum;
   }
 
   @Override

@@ -29,6 +29,24 @@ public interface Optimizer extends AutoCloseable {
    */
   default void observeScale(double scale) {}
 
+  /**
+   * Receives the run's progress before each update, for an optimizer with a schedule of its own.
+   *
+   * @param meanSteps the mean number of steps per learner so far
+   * @param share the part of the run that has passed, from 0; 0 throughout a run without a limit
+   */
+  default void observeProgress(long meanSteps, double share) {}
+
+  /** Returns the share of its highest learning rate to which such a schedule has come. */
+  default double rateShare() {
+    return 1;
+  }
+
+  /** Returns β, or β₁, by which the steps lag behind the gradients; 0 without momentum. */
+  default double momentum() {
+    return 0;
+  }
+
   /** Multiplies a decoupled weight decay by a factor in [0, 1], until the next call. */
   default void scaleDecay(double factor) {}
 

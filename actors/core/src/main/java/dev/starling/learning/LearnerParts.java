@@ -99,8 +99,9 @@ record LearnerParts(
             topology.isComplete(),
             readers);
 
-    Averaging averaging = averagingOf(settings, task, topology, shared);
-    Optimizer local = settings.optimizer().create(task.parameters());
+    Optimizer local =
+        task.createOptimizer(settings.optimizer(), settings.updates().stepsPerUpdate());
+    Averaging averaging = averagingOf(settings, task, local.momentum(), topology, shared);
     GossipMethod method =
         shared.method(
             new GossipMethod.Setup(
@@ -241,11 +242,14 @@ record LearnerParts(
   }
 
   private static Averaging averagingOf(
-      LearnerSettings settings, LocalTask task, Topology topology, SharedParts shared) {
+      LearnerSettings settings,
+      LocalTask task,
+      double momentum,
+      Topology topology,
+      SharedParts shared) {
     AlgorithmSettings algorithm = settings.gossip().algorithm().orElse(AlgorithmSettings.GOSSIP);
     if (algorithm.isPrimal()) {
-      return new PrimalAveraging(
-          algorithm, task.parameters(), settings.optimizer().momentum(), task.runningStatistics());
+      return new PrimalAveraging(algorithm, task.parameters(), momentum, task.runningStatistics());
     }
     if (!algorithm.isAnchored()) {
       return Averaging.NONE;
@@ -253,7 +257,7 @@ record LearnerParts(
     return new Anchor(
         algorithm,
         topology.size(),
-        settings.optimizer().momentum(),
+        momentum,
         new DriftLimit(algorithm, settings.updates().stepsPerUpdate(), settings.plainRateFactor()),
         task.runningStatistics(),
         shared.borrowScratch(task.parameters()),

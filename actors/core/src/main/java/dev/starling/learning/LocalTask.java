@@ -1,8 +1,10 @@
 package dev.starling.learning;
 
+import dev.starling.algorithm.Optimizer;
 import dev.starling.learning.mixing.FirstDraws;
 import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.learning.mixing.MixedModel;
+import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -37,6 +39,11 @@ public interface LocalTask {
 
   /** Returns the number of samples in the partition, at least 1. */
   int samples();
+
+  /** Creates the learner's optimizer, which the caller must close before this task's model. */
+  default Optimizer createOptimizer(OptimizerSettings settings, int stepsPerUpdate) {
+    return settings.create(parameters());
+  }
 
   /** Fills θ with the model's initial parameters. */
   void initialise(ParameterVector theta, RandomStream random);

@@ -9,6 +9,7 @@ import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdateSettings;
+import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.params.StateReader;
@@ -33,7 +34,12 @@ final class LocalTraining implements AutoCloseable {
    */
   private final boolean decouplesDecay;
 
-  private final boolean isAdam;
+  /** 0 for no clipping. */
+  private final float clipNorm;
+
+  /** Whether a step is as long as the gradient makes it, which it is not under Adam or clipping. */
+  private final boolean growsWithGradient;
+
   private final Averaging averaging;
 
   private final DriftCorrection correction;
@@ -69,7 +75,8 @@ final class LocalTraining implements AutoCloseable {
     this.averaging = averaging;
     schedule = settings.schedule();
     decouplesDecay = settings.rule() != OptimizerSettings.Rule.SGD;
-    isAdam = settings.rule() == OptimizerSettings.Rule.ADAM;
+    clipNorm = (float) settings.clipNorm();
+    growsWithGradient = settings.rule() != OptimizerSettings.Rule.ADAM && clipNorm == 0;
     this.scale = scale;
     scheduledRate = schedule.initialRate();
     correction = new DriftCorrection(task.parameters(), task.runningStatistics(), scheduledRate);
@@ -93,7 +100,11 @@ final class LocalTraining implements AutoCloseable {
     runUpdates =
         updateSettings.mayStopEarly() ? updates : schedule.expectedUpdates(updates, elapsedNs);
     stepSize = scheduledRate * factor * taper;
-    stepSize *= averaging.beginUpdate(factor, updates, schedule.progressAt(updates, elapsedNs));
+    double progress = schedule.progressAt(updates, elapsedNs);
+    stepSize *= averaging.beginUpdate(factor, updates, progress);
+    optimizer.observeProgress(Math.round(updates) * updateSettings.stepsPerUpdate(), progress);
+    // An optimizer applies a schedule of its own by itself, but the corrections must follow it too.
+    scheduledRate *= optimizer.rateShare();
   }
 
   /** See {@link Objective#trainsIn}. */
@@ -120,13 +131,16 @@ final class LocalTraining implements AutoCloseable {
     task.beforeStep(step, decouplesDecay);
     ParameterVector point = averaging.beginStep(theta);
     double rate = stepSize * averaging.stepFactor();
-    task.expectRate(isAdam ? 0 : rate);
+    task.expectRate(growsWithGradient ? rate : 0);
     double loss = task.nextBatch(point, order);
     lastLoss = loss;
     if (guard.isSane(loss)) {
       optimizer.observe(loss);
       optimizer.scaleDecay(task.decayFactor());
       optimizer.restrictTo(task.withGradient());
+      if (clipNorm > 0) {
+        Kernels.clipNorm(task.gradient(), clipNorm);
+      }
       optimizer.step(point, task.gradient(), rate);
       task.afterStep(point, rate);
       if (!averaging.hasBlocks()) {
@@ -150,6 +164,7 @@ final class LocalTraining implements AutoCloseable {
    */
   void endBlock(ParameterVector theta, double updates, double steps, long elapsedNs, int learners) {
     scheduledRate = schedule.rateAt(updates, elapsedNs) * anneal.factorAt(updates);
+    scheduledRate *= optimizer.rateShare();
     // The correction is one more step on x.
     correctDrift(averaging.beginStep(theta), averaging.pendingSteps());
     averaging.endBlock(theta, steps, learners, scheduledRate / schedule.initialRate());

@@ -158,7 +158,7 @@ public final class Device implements Arithmetic {
     }
   }
 
-  /** Queues a request for a user's algorithm in the process, which may change lent vectors. */
+  /** Queues a request for a user's code in the process, which may change lent vectors. */
   public synchronized Result call(byte[] request) {
     return queue.begin(Operation.CALL, request.length).payload(request).flush();
   }
@@ -264,6 +264,11 @@ public final class Device implements Arithmetic {
     for (float number : numbers) {
       queue.number(number);
     }
+  }
+
+  /** Queues {@link Kernels#clipNorm}. */
+  synchronized void clipNorm(int count, float maxNorm, FloatCursor x) {
+    queue.begin(Operation.CLIP, count).at(x.address()).number(maxNorm);
   }
 
   /** Queues x·y; {@link DeviceQueue#numberIn} reads the result. */

@@ -41,7 +41,8 @@ final class DeviceQueue {
     ABSOLUTE_SUM,
     MASK,
     TRAIN,
-    CALL
+    CALL,
+    CLIP
   }
 
   private final Device device;

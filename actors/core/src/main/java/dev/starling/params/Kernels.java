@@ -174,6 +174,15 @@ public final class Kernels {
     on.scale(length, a, on.target(x, offset, length));
   }
 
+  /** x ← x·min(1, c/(‖x‖ + 10⁻⁶)), as PyTorch's {@code clip_grad_norm_}. */
+  public static void clipNorm(ParameterVector x, float maxNorm) {
+    if (Arithmetic.of(x) instanceof Device device) {
+      device.clipNorm(x.length(), maxNorm, device.target(x, 0, x.length()));
+    } else {
+      scale((float) Math.min(1, maxNorm / (norm(x) + 1e-6)), x);
+    }
+  }
+
   /** x·y. */
   public static double dot(ParameterVector x, ParameterVector y) {
     requireSameLength(x, y);

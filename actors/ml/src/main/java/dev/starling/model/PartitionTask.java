@@ -1,9 +1,11 @@
 package dev.starling.model;
 
+import dev.starling.algorithm.Optimizer;
 import dev.starling.data.DataSet;
 import dev.starling.data.DatasetReference;
 import dev.starling.learning.LocalTask;
 import dev.starling.learning.mixing.FirstDraws;
+import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -204,6 +206,13 @@ public final class PartitionTask implements LocalTask {
         : Arrays.stream(order, next, next + batchSize)
             .map(row -> (int) train.feature(row, DatasetReference.ROW_FEATURE))
             .toArray();
+  }
+
+  @Override
+  public Optimizer createOptimizer(OptimizerSettings settings, int stepsPerUpdate) {
+    return settings.rule().isTorch()
+        ? torchLearner.createOptimizer(settings, stepsPerUpdate)
+        : settings.create(parameters());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.starling.model;
 
+import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.params.Device;
 import dev.starling.params.ParameterVector;
 import java.util.OptionalDouble;
@@ -24,6 +25,10 @@ final class TorchLearner {
   TorchLearner(TorchModel model, int number) {
     this.model = model;
     this.number = number;
+  }
+
+  TorchOptimizer createOptimizer(OptimizerSettings settings, int stepsPerUpdate) {
+    return new TorchOptimizer(model, number, settings, stepsPerUpdate);
   }
 
   void expectRate(double next) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DatasetReference;
 import dev.starling.learning.settings.DivergenceSettings;
+import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.model.TorchLayout.Role;
 import dev.starling.params.Device;
 import dev.starling.params.Kernels;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
@@ -54,6 +56,10 @@ public final class TorchModel implements LibraryModel {
   private final int[] variances;
   private final ParameterVector parameters;
   private final ParameterVector gradients;
+
+  /** Takes the gradient to the user's optimizer, which may change it; null without one. */
+  private final ParameterVector direction;
+
   private final ParameterVector inputs;
   private final ParameterVector targets;
   private final ParameterVector weights;
@@ -109,6 +115,7 @@ public final class TorchModel implements LibraryModel {
     variances = layout.indices(role -> role == Role.VARIANCE);
     parameters = newVector();
     gradients = newVector();
+    direction = spec.hasOptimizer() ? newVector() : null;
     inputs = share((long) maxBatch * features);
     targets = share(maxBatch);
     weights = share(maxBatch);
@@ -116,7 +123,11 @@ public final class TorchModel implements LibraryModel {
     String[] vectors =
         device == null
             ? new String[0]
-            : LongStream.of(layout.length(), device.lend(parameters), device.lend(gradients))
+            : LongStream.concat(
+                    LongStream.of(layout.length()),
+                    Stream.of(parameters, gradients, direction)
+                        .filter(Objects::nonNull)
+                        .mapToLong(device::lend))
                 .mapToObj(Long::toString)
                 .toArray(String[]::new);
     calling(() -> worker.setUp("bind", vectors));
@@ -361,6 +372,50 @@ public final class TorchModel implements LibraryModel {
     return withGradient;
   }
 
+  /** Makes the user's optimizer for no learner, which checks it. */
+  public TorchOptimizer tryOptimizer(OptimizerSettings settings, int stepsPerUpdate) {
+    return addLearner().createOptimizer(settings, stepsPerUpdate);
+  }
+
+  /** Sends a full request of {@link TorchOptimizer} that changes θ. */
+  ByteBuffer optimize(ParameterVector theta, ParameterVector along, ByteBuffer request) {
+    Supplier<ByteBuffer> step =
+        () -> {
+          parameters.copyFrom(theta);
+          direction.copyFrom(along);
+          if (device != null) {
+            device.lend(parameters);
+            device.lend(direction);
+          }
+          return callOptimizerOnce(request);
+        };
+    ByteBuffer reply = device == null ? worker.retrying(step) : step.get();
+    theta.copyFrom(parameters);
+    return reply;
+  }
+
+  /** Sends any other full request of {@link TorchOptimizer}. */
+  ByteBuffer callOptimizer(ByteBuffer request) {
+    return device == null
+        ? worker.retrying(() -> callOptimizerOnce(request))
+        : callOptimizerOnce(request);
+  }
+
+  /** Like {@link #callOptimizer}, but a worker that has ended is not replaced for it. */
+  void forgetOptimizer(ByteBuffer request) {
+    callOptimizerOnce(request);
+  }
+
+  /** On a device the call is queued, since it may come in the middle of an algorithm's. */
+  private ByteBuffer callOptimizerOnce(ByteBuffer request) {
+    byte[] method = device == null ? new byte[0] : "optimizer\0".getBytes(UTF_8);
+    byte[] bytes = new byte[method.length + request.capacity()];
+    ByteBuffer.wrap(bytes).put(method).put(request.rewind());
+    return device == null
+        ? ByteBuffer.wrap(worker.call("optimizer", bytes))
+        : device.call(bytes).await();
+  }
+
   /** Undoes the optimizer's weight decay and momentum for the tensors that have no gradient. */
   @Override
   public void afterStep(ParameterVector theta, double stepSize) {
@@ -456,6 +511,7 @@ public final class TorchModel implements LibraryModel {
 
   @Override
   public void close() {
-    CloseHelper.closeAll(parameters, gradients, inputs, targets, weights, predictions, worker);
+    CloseHelper.closeAll(
+        parameters, gradients, direction, inputs, targets, weights, predictions, worker);
   }
 }

@@ -27,14 +27,14 @@ public record TorchSpec(PythonCode code, String savedLabels, OptionalLong seed)
   private static final String ROLE = "model";
 
   private static final String OPTION =
-      "loss=[^=]+|device=[^=]+|autocast=bfloat16|shape=[1-9]\\d*(x[1-9]\\d*)*|batch-norm=(mixed|local)|seed=\\d{1,20}|"
+      "loss=[^=]+|optimizer=[^=]+|device=[^=]+|autocast=bfloat16|shape=[1-9]\\d*(x[1-9]\\d*)*|batch-norm=(mixed|local)|seed=\\d{1,20}|"
           + FIRST_LAYOUT;
 
   public TorchSpec {
     for (String option : optionsOf(code)) {
       if (!option.matches(OPTION)) {
         throw new IllegalArgumentException(
-            ("unknown option '%s' of a PyTorch model; known: loss=NAME, device=NAME,"
+            ("unknown option '%s' of a PyTorch model; known: loss=NAME, optimizer=NAME, device=NAME,"
                     + " autocast=bfloat16, shape=CxHxW, batch-norm=mixed, batch-norm=local")
                 .formatted(option));
       }
@@ -143,6 +143,15 @@ public record TorchSpec(PythonCode code, String savedLabels, OptionalLong seed)
       worker.close();
       throw failure;
     }
+  }
+
+  /** Returns whether a model's name, of any kind, has the option {@code optimizer}. */
+  public static boolean namesOptimizer(String model) {
+    return PythonCode.isNamedBy(model) && model.matches(".*[?&]optimizer=.*");
+  }
+
+  boolean hasOptimizer() {
+    return optionsOf(code).stream().anyMatch(option -> option.startsWith("optimizer="));
   }
 
   boolean areStatisticsLocal() {

@@ -20,6 +20,7 @@ import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.model.Models;
+import dev.starling.model.TorchSpec;
 import dev.starling.python.PythonCode;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnEvent;
@@ -131,6 +132,11 @@ final class DescriptionReader {
       throw settings.refused(
           AlgorithmKeys.NAME, "needs the training loss, which DP-SGD (privacy.epsilon) withholds");
     }
+    if (run.steps().optimizer().rule().isTorch() && algorithm.spec().has(Capability.OWN_STEPS)) {
+      throw new IllegalArgumentException(
+          algorithm.spec().name()
+              + " takes its own steps, so it cannot use the model's optimizer: remove the option optimizer, or choose another algorithm");
+    }
     if (run.gossip().isByUpdates() || algorithm.values().isCustom()) {
       settings.checked(
           AlgorithmKeys.NAME, () -> algorithm.spec().requireFits(topology, algorithm.values()));
@@ -209,7 +215,9 @@ final class DescriptionReader {
             optimizerRule(),
             schedule(limits),
             settings.get(Keys.MOMENTUM),
-            settings.get(Keys.WEIGHT_DECAY)),
+            settings.get(Keys.WEIGHT_DECAY),
+            settings.get(Keys.BETA2),
+            settings.get(Keys.GRADIENT_CLIP)),
         settings.get(Keys.OBJECTIVE).equals("pooled"),
         settings.get(Keys.WEIGHTING).equals(WeightingRule.FREQUENCY));
   }
@@ -217,6 +225,22 @@ final class DescriptionReader {
   private OptimizerSettings.Rule optimizerRule() {
     String optimizer = settings.get(Keys.OPTIMIZER);
     double momentum = settings.get(Keys.MOMENTUM);
+    if (optimizer.equals(StepRules.TORCH) != TorchSpec.namesOptimizer(settings.get(Keys.MODEL))) {
+      throw new IllegalArgumentException(
+          optimizer.equals(StepRules.TORCH)
+              ? "steps.optimizer = torch needs a PyTorch model with the option optimizer, as in 'python:net.py:make?optimizer=adamw'"
+              : "steps.optimizer = %s contradicts the model's option optimizer: remove one of them"
+                  .formatted(optimizer));
+    }
+    if (optimizer.equals(StepRules.TORCH)) {
+      if (momentum > 0 || settings.get(Keys.WEIGHT_DECAY) > 0) {
+        throw new IllegalArgumentException(
+            "steps.momentum and steps.weight-decay have no effect on the model's own optimizer: set them where that is made");
+      }
+      return settings.text(Keys.STEP_SIZE.name()).equals(Key.AUTO)
+          ? OptimizerSettings.Rule.TORCH_WITH_OWN_RATE
+          : OptimizerSettings.Rule.TORCH;
+    }
     if (optimizer.equals("sgd") && momentum > 0) {
       throw new IllegalArgumentException(
           "steps.momentum = "
@@ -231,7 +255,7 @@ final class DescriptionReader {
   }
 
   private StepSchedule schedule(RunDescription.Limits limits) {
-    double learningRate = settings.get(Keys.STEP_SIZE);
+    double learningRate = resolver.get(Keys.STEP_SIZE);
     if (settings.get(Keys.SCHEDULE).equals("constant")) {
       return StepSchedule.constant(learningRate);
     }
@@ -243,7 +267,10 @@ final class DescriptionReader {
         limits.updates(),
         (long) (limits.seconds() * NANOS_PER_SECOND),
         isStepped ? settings.get(Keys.MILESTONES) : List.of(),
-        isStepped ? settings.get(Keys.GAMMA) : 1);
+        isStepped ? settings.get(Keys.GAMMA) : 1,
+        shape == StepSchedule.Shape.WARMUP_COSINE
+            ? settings.get(Keys.WARMUP)
+            : StepSchedule.COSINE_WARMUP_UPDATES);
   }
 
   private DivergenceSettings divergence() {

@@ -278,6 +278,8 @@ final class IdleKeys {
     needs("divergence.recovery", List.of("restart"), "clock.lead");
     needs("data.placement", List.of("shared"), "data.validation", "data.test");
     needs("steps.schedule", List.of("multistep"), "steps.milestones", "steps.gamma");
+    needs("steps.schedule", List.of("warmup-cosine"), "steps.warmup");
+    needs("steps.optimizer", List.of("adam"), "steps.beta2");
     needs("bounds.enabled", List.of("true"), "bounds.cache");
     when(!run.privacy().isEnabled(), keys("privacy.")).because("privacy.epsilon is 0");
     when(!run.from().isEmpty(), "run.init")

@@ -11,6 +11,8 @@ import static dev.starling.keys.Keys.PLACEMENT;
 import static dev.starling.keys.Keys.SOURCE;
 import static dev.starling.keys.Keys.SPLIT;
 import static dev.starling.keys.Keys.STEP_SIZE;
+import static dev.starling.keys.Keys.UPDATES;
+import static dev.starling.keys.Keys.WARMUP;
 import static dev.starling.keys.Keys.WEIGHT_DECAY;
 
 import dev.starling.algorithm.AlgorithmSettings;
@@ -18,7 +20,9 @@ import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.learning.settings.StepSchedule;
 import dev.starling.model.ModelTraits;
+import dev.starling.model.TorchSpec;
 import dev.starling.run.LearningRates;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -33,6 +37,9 @@ import java.util.Optional;
  * frequent one, and so fits the noise.
  */
 final class StepRules {
+  /** The optimizer that a PyTorch model names. */
+  static final String TORCH = "torch";
+
   static final List<Rule<?>> RULES =
       List.of(
           Rule.of(OPTIMIZER, StepRules::optimizer)
@@ -43,6 +50,7 @@ final class StepRules {
               .reads(SOURCE, MODEL, FROM, ALGORITHM)
               .reads(OPTIMIZER, MOMENTUM, BATCH, DP_EPSILON)
               .reads(LinearSiteRules.KEYS),
+          Rule.of(WARMUP, StepRules::warmup).reads(UPDATES),
           Rule.of(MOMENTUM, StepRules::momentum).reads(SPLIT, PLACEMENT, ALGORITHM, OPTIMIZER),
           Rule.of(WEIGHT_DECAY, StepRules::weightDecay)
               .reads(SOURCE, SPLIT, PLACEMENT, MODEL)
@@ -79,6 +87,9 @@ final class StepRules {
   }
 
   private static Choice<String> optimizer(Inputs in) {
+    if (TorchSpec.namesOptimizer(in.get(MODEL))) {
+      return Choice.of(TORCH, "the model names its optimizer");
+    }
     Choice<String> usual;
     if (in.get(DP_EPSILON) > 0) {
       usual = Choice.of("sgd", "the default of DP-SGD");
@@ -118,6 +129,9 @@ final class StepRules {
   private static Choice<Double> learningRate(Inputs in) {
     String model = in.get(MODEL);
     String optimizer = in.get(OPTIMIZER);
+    if (optimizer.equals(TORCH)) {
+      return Choice.of(1.0, "a factor on the optimizer's own learning rates").keptAuto();
+    }
     if (PrivacyRules.choosesSteps(in)) {
       return Choice.of(PrivacyRules.defaultRate(model), "the default of DP-SGD for " + model);
     }
@@ -178,7 +192,20 @@ final class StepRules {
             + (batch < FULL_SPARSE_BATCH ? ", lowered for small batches" : ""));
   }
 
+  /**
+   * A cosine has fallen by only 2 % after a tenth of the run, so the rate comes close to its peak.
+   */
+  private static Choice<Integer> warmup(Inputs in) {
+    long updates = in.get(UPDATES);
+    return updates > 0 && updates / 10 < StepSchedule.COSINE_WARMUP_UPDATES
+        ? Choice.of((int) Math.max(1, updates / 10), "a tenth of the run")
+        : Choice.of(StepSchedule.COSINE_WARMUP_UPDATES, "the default");
+  }
+
   private static Choice<Double> momentum(Inputs in) {
+    if (in.is(OPTIMIZER, TORCH)) {
+      return Choice.of(0.0, "the optimizer has its own");
+    }
     if (isAnchoredAdamOnNonIidData(in)) {
       return Choice.of(
           0.0,
@@ -193,6 +220,9 @@ final class StepRules {
     boolean isNetwork = traits(in) == ModelTraits.MLP;
     if (in.get(DP_EPSILON) > 0) {
       return Choice.of(0.0, "no default of DP-SGD may depend on the rows");
+    }
+    if (in.is(OPTIMIZER, TORCH)) {
+      return Choice.of(0.0, "the optimizer has its own");
     }
     if (model.startsWith("dl4j:")) {
       return Choice.of(0.0, "a DL4J network declares its own regularization");

@@ -19,6 +19,7 @@ import dev.starling.config.Rule.Choice;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.model.ModelTraits;
+import dev.starling.model.TorchSpec;
 import java.util.function.Function;
 
 /** The rules by which a run on a table leaves its length and its model to the validation loss. */
@@ -53,6 +54,9 @@ final class ValidationRules {
   }
 
   private static Choice<String> schedule(Inputs in) {
+    if (TorchSpec.namesOptimizer(in.get(MODEL))) {
+      return Choice.of("constant", "the model's optimizer follows its own schedule");
+    }
     return ModelTraits.of(in.get(MODEL)).embedsColumns() && mayDecide(in)
         ? Choice.of(
             PLATEAU, "no length is stated, so tabular trains while the validation loss falls")

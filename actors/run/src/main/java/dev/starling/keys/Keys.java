@@ -364,12 +364,12 @@ public final class Keys {
                   + " The model tabular takes 256 unless this key is set, so 'starling config' prints the key as a comment.");
 
   public static final Key<String> OPTIMIZER =
-      choice("steps.optimizer", "auto", "sgd", "momentum", "adam")
+      choice("steps.optimizer", "auto", "sgd", "momentum", "adam", "torch")
           .help(
               "The optimizer.",
               "Adam copes with features of any scale. On strongly non-IID data it converges well only with"
-                  + " anchored-gossip. adam is AdamW with β₂ = 0.999 and ε = 1e-8, and keeps two floats per"
-                  + " parameter; momentum is the heavy ball, and keeps one.")
+                  + " anchored-gossip. adam is AdamW with ε = 1e-8, and keeps two floats per"
+                  + " parameter; momentum is the heavy ball, and keeps one. torch is the one that a PyTorch model names.")
           .auto(
               "sgd",
               "adam for a table that is partitioned iid or by quantity, momentum for dmsgd or a linear model on sparse data, else sgd; steps.momentum chooses between sgd and momentum; the model tabular takes adam",
@@ -401,10 +401,17 @@ public final class Keys {
               "warmup-cosine",
               "multistep")
           .help(
-              "Learning-rate schedule: cosine decay to 0 over the run; warmup-cosine, which also raises the rate from 0 over the first 100 updates; multistep, which lowers it at steps.milestones; constant; or plateau, which holds the rate until the validation loss levels off, and then ends the run with a linear decay.",
+              "Learning-rate schedule: cosine decay to 0 over the run; warmup-cosine, which also raises the rate from 0 over the first steps.warmup updates; multistep, which lowers it at steps.milestones; constant; or plateau, which holds the rate until the validation loss levels off, and then ends the run with a linear decay.",
               "The decay follows the time or the learners' mean number of updates, as far as each learner"
                   + " knows it. At a constant rate, learners with non-IID data keep pulling apart. Under plateau, the limits of the run are only a cap.")
-          .auto("cosine", "plateau for the model tabular without a stated length, else cosine");
+          .auto(
+              "cosine",
+              "plateau for the model tabular without a stated length, constant for the optimizer torch, else cosine");
+
+  public static final Key<Integer> WARMUP =
+      integer("steps.warmup", "auto", "[1, inf)")
+          .help("Updates over which the schedule warmup-cosine raises the learning rate.")
+          .auto("100", "100, but at most a tenth of run.updates");
 
   public static final Key<List<Double>> MILESTONES =
       numbers("steps.milestones", "[0.5, 0.75]", "(0, 1)")
@@ -422,6 +429,16 @@ public final class Keys {
                   + " accordingly. The momentum stays local and is not mixed.")
           .auto(
               "0", "0 for sgd, and for adam with anchored-gossip on non-IID partitions; else 0.9");
+
+  public static final Key<Double> BETA2 =
+      number("steps.beta2", "0.999", "[0, 1)")
+          .help("β₂ of Adam, the decay of its mean of the squared gradients.");
+
+  public static final Key<Double> GRADIENT_CLIP =
+      number("steps.clip-norm", "0", "[0, inf)")
+          .help(
+              "Gradient clipping: the Euclidean norm to which a longer gradient is scaled; 0 for none.",
+              "Applies to every model and optimizer, as clip_grad_norm_ does before each step. Each pipeline stage clips its own part.");
 
   public static final Key<Double> WEIGHT_DECAY =
       number("steps.weight-decay", "auto", "[0, inf)")

@@ -42,6 +42,8 @@ public final class DeviceUse {
     AlgorithmSettings algorithm = run.gossip().algorithm();
     if (!QUEUED.contains(algorithm.name())) {
       return Optional.of("the algorithm " + algorithm.name());
+    } else if (run.steps().optimizer().rule().isTorch()) {
+      return Optional.of("the model's own optimizer");
     } else if (!algorithm.compression().equals(AlgorithmSettings.UNCOMPRESSED)) {
       return Optional.of("algorithm.compression");
     } else if (!algorithm.mixing().equals(AlgorithmSettings.MEAN)) {

@@ -10,10 +10,14 @@ public final class LearningRates {
 
   private LearningRates() {}
 
-  /** Returns the default learning rate of an optimizer without an anchor. */
+  /**
+   * Returns the default learning rate of an optimizer without an anchor. A user's own optimizer
+   * keeps any rate, so its default is infinite.
+   */
   public static double plainDefault(OptimizerSettings.Rule rule, boolean isTable) {
     return switch (rule) {
       case ADAM -> 0.01;
+      case TORCH, TORCH_WITH_OWN_RATE -> Double.POSITIVE_INFINITY;
       case MOMENTUM -> isTable ? 0.003 : 0.03;
       case SGD -> isTable ? 0.03 : 0.3;
     };

@@ -83,7 +83,7 @@ final class ModelMemory {
   }
 
   private static int vectors(OptimizerSettings optimizer) {
-    if (optimizer.rule() == OptimizerSettings.Rule.ADAM) {
+    if (optimizer.rule() == OptimizerSettings.Rule.ADAM || optimizer.rule().isTorch()) {
       return 3;
     }
     return optimizer.momentum() > 0 ? 2 : 1;

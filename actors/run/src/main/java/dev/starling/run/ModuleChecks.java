@@ -3,11 +3,13 @@ package dev.starling.run;
 import dev.starling.data.DataSet;
 import dev.starling.model.Batch;
 import dev.starling.model.TorchModel;
+import dev.starling.model.TorchOptimizer;
 import dev.starling.model.TorchSpec;
 import dev.starling.params.ParameterVector;
 import dev.starling.python.PythonException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -20,11 +22,12 @@ public final class ModuleChecks {
   /**
    * Checks a new run on one batch of its training set.
    *
+   * @return a description of the model's own optimizer; empty if it has none
    * @throws RuntimeException with the cause, if the run would not train as PyTorch does
    */
-  public static void beforeTraining(RunAssembly assembly) {
+  public static Optional<String> beforeTraining(RunAssembly assembly) {
     if (!(assembly.model() instanceof TorchSpec spec)) {
-      return;
+      return Optional.empty();
     }
     try (Workspace workspace = assembly.newWorkspace();
         ParameterVector theta = ParameterVector.allocate(workspace.parameters())) {
@@ -35,6 +38,16 @@ public final class ModuleChecks {
 
       model.checkTraining(theta, batchOf(workspace, assembly.data().train()));
       requireSmallestBatch(assembly, workspace, theta);
+      RunDescription.Steps steps = assembly.description().steps();
+      if (!steps.optimizer().rule().isTorch()) {
+        return Optional.empty();
+      }
+      try (TorchOptimizer optimizer = model.tryOptimizer(steps.optimizer(), steps.perUpdate())) {
+        optimizer.step(theta, workspace.gradient(), steps.stepSize());
+        // What a checkpoint cannot hold must not fail a long run.
+        optimizer.requireSaveable();
+        return Optional.of(optimizer.description());
+      }
     }
   }
 

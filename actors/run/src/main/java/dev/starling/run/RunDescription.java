@@ -445,7 +445,9 @@ public record RunDescription(
 
     /** Returns a copy whose learning rate, if it decays, reaches 0 at the given limits. */
     private Steps endingAt(Limits limits) {
-      if (optimizer.schedule().shape() == StepSchedule.Shape.CONSTANT) {
+      // A PyTorch optimizer needs the limits for a schedule of its own.
+      if (optimizer.schedule().shape() == StepSchedule.Shape.CONSTANT
+          && !optimizer.rule().isTorch()) {
         return this;
       }
       long horizonNs = (long) (limits.seconds() * NANOS);

@@ -44,6 +44,7 @@ public final class RunMigration {
           Map.entry(Keys.MEAN_UPDATES, "2000"),
           Map.entry(Keys.KEEP_BEST, "off"),
           Map.entry(Keys.WEIGHTING, "rate"),
+          Map.entry(Keys.WARMUP, "100"),
           Map.entry(Keys.LEAD, "0"),
           Map.entry(Keys.ALGORITHM, "gossip"),
           Map.entry(Keys.CONTROL, "off"),

@@ -47,7 +47,13 @@ public record ResultFormat(ActorSystem<?> system) {
           "RunDescription$Data.extendsKnots",
           false,
           "Checkpoints.restarts",
-          0);
+          0,
+          "OptimizerSettings.squareDecay",
+          0.999,
+          "OptimizerSettings.clipNorm",
+          0.0,
+          "StepSchedule.warmupUpdates",
+          100);
 
   private static final Map<String, List<String>> POSITIONS =
       Map.of("CounterTotals.counts", CounterTotals.names());

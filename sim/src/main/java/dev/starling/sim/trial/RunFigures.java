@@ -1,6 +1,7 @@
 package dev.starling.sim.trial;
 
 import dev.starling.learning.message.LearnerCounter;
+import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.measure.LearnerScore;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.SettlingAnalysis;
@@ -46,7 +47,10 @@ record RunFigures(
       case WORST_ACCURACY -> 100 * accuracies(measured.test()).min().orElse(Double.NaN);
       case MEAN_ACCURACY -> 100 * accuracies(test).average().orElse(Double.NaN);
       case SECONDS -> measured.seconds();
-      case STEP_SIZE -> run.steps().stepSize();
+      case STEP_SIZE ->
+          run.steps().optimizer().rule() == OptimizerSettings.Rule.TORCH_WITH_OWN_RATE
+              ? Double.NaN
+              : run.steps().stepSize();
       case UPDATES -> (double) measured.totals().get(LearnerCounter.UPDATES) / run.learners();
       case STEP_STALENESS -> measured.staleness().meanVersions() * run.steps().perUpdate();
       case STEPS_PER_UPDATE -> measured.totals().updateLength() * run.steps().perUpdate();

@@ -396,7 +396,9 @@ public final class AlgorithmSpec {
     /** Steps with momentum unless the user names an optimizer. */
     MOMENTUM_BY_DEFAULT,
     /** Gossips by the exchange protocol in place of pushes. */
-    PAIRWISE_EXCHANGE
+    PAIRWISE_EXCHANGE,
+    /** Moves the model by a rule of its own, and never calls the learner's optimizer. */
+    OWN_STEPS
   }
 
   /** Whether mixing leaves the mean of all models unchanged. */

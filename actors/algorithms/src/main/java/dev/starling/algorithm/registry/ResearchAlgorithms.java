@@ -2,6 +2,7 @@ package dev.starling.algorithm.registry;
 
 import static dev.starling.algorithm.registry.AlgorithmSpec.Capability.COMPRESSION;
 import static dev.starling.algorithm.registry.AlgorithmSpec.Capability.MOMENTUM_BY_DEFAULT;
+import static dev.starling.algorithm.registry.AlgorithmSpec.Capability.OWN_STEPS;
 import static dev.starling.algorithm.registry.AlgorithmSpec.Capability.ROBUST_MIXING;
 import static dev.starling.algorithm.registry.AlgorithmSpec.MeanPreservation.NO;
 import static dev.starling.algorithm.registry.AlgorithmSpec.MeanPreservation.ON_AVERAGE;
@@ -204,6 +205,7 @@ final class ResearchAlgorithms {
             .from("SAVIC, arXiv 2406.00846")
             .deviates("The preconditioner's floor is 0.1, because the paper's diverged.")
             .sends("2 log n / H", YES)
+            .with(OWN_STEPS)
             .withSettings(LocalSgd.SYNC_PERIOD),
         synchronous("dsgd", "steps, then mixes with the neighbours (adapt then combine)", Dsgd::new)
             .from("Lian et al. 2017, with step and mixing swapped")

@@ -14,19 +14,32 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param schedule the learning-rate schedule
  * @param momentum β in [0, {@value #MAX_MOMENTUM}]: 0 for plain SGD, β₁ for Adam
  * @param weightDecay d, at least 0
+ * @param squareDecay β₂ of Adam, in [0, 1)
+ * @param clipNorm the Euclidean norm to which a longer gradient is scaled; 0 for no clipping
  */
 @RecordBuilder
 public record OptimizerSettings(
-    Rule rule, StepSchedule schedule, double momentum, double weightDecay)
+    Rule rule,
+    StepSchedule schedule,
+    double momentum,
+    double weightDecay,
+    double squareDecay,
+    double clipNorm)
     implements OptimizerSettingsBuilder.With {
   public static final double MAX_MOMENTUM = 0.9999;
 
   public OptimizerSettings {
     Check.within("momentum", momentum, 0, MAX_MOMENTUM);
     Check.atLeast("weight decay", weightDecay, 0);
-    if (rule != Rule.ADAM && rule != sgdWith(momentum)) {
+    Check.atLeast("clip norm", clipNorm, 0);
+    if (rule != Rule.ADAM && !rule.isTorch() && rule != sgdWith(momentum)) {
       throw new IllegalArgumentException(rule + " does not go with a momentum of " + momentum);
     }
+  }
+
+  /** Creates settings without clipping, and with the usual β₂. */
+  public OptimizerSettings(Rule rule, StepSchedule schedule, double momentum, double weightDecay) {
+    this(rule, schedule, momentum, weightDecay, AdamOptimizer.DEFAULT_SQUARE_DECAY, 0);
   }
 
   /** Creates settings for SGD, with momentum if {@code momentum} is above 0. */
@@ -39,7 +52,9 @@ public record OptimizerSettings(
     return switch (rule) {
       case SGD -> new SgdOptimizer(weightDecay);
       case MOMENTUM -> new MomentumOptimizer(momentum, weightDecay, parameters);
-      case ADAM -> new AdamOptimizer(momentum, weightDecay, parameters);
+      case ADAM -> new AdamOptimizer(momentum, squareDecay, weightDecay, parameters);
+      case TORCH, TORCH_WITH_OWN_RATE ->
+          throw new IllegalStateException("only a PyTorch model can make its own optimizer");
     };
   }
 
@@ -54,6 +69,14 @@ public record OptimizerSettings(
     /** See {@link MomentumOptimizer}. */
     MOMENTUM,
     /** See {@link AdamOptimizer}. */
-    ADAM
+    ADAM,
+    /** The optimizer that a PyTorch model names, which gets the initial learning rate. */
+    TORCH,
+    /** The same if no rate is stated. The schedule's rate then only serves as a unit. */
+    TORCH_WITH_OWN_RATE;
+
+    public boolean isTorch() {
+      return this == TORCH || this == TORCH_WITH_OWN_RATE;
+    }
   }
 }

@@ -16,6 +16,7 @@ import java.util.Locale;
  * @param horizonUpdates updates per learner at which the cosine reaches 0; 0 for none
  * @param horizonNs nanoseconds after the start at which the cosine reaches 0; 0 for none
  * @param milestones the values of x at which {@link Shape#MULTISTEP} multiplies η by {@code gamma}
+ * @param warmupUpdates the length of the warm-up of {@link Shape#WARMUP_COSINE}, at least 1
  */
 public record StepSchedule(
     Shape shape,
@@ -23,9 +24,10 @@ public record StepSchedule(
     long horizonUpdates,
     long horizonNs,
     List<Double> milestones,
-    double gamma) {
+    double gamma,
+    int warmupUpdates) {
 
-  /** The length of the warm-up of {@link Shape#WARMUP_COSINE}. */
+  /** The longest default of {@link #warmupUpdates}. */
   public static final int COSINE_WARMUP_UPDATES = 100;
 
   private static final int MAX_POWER = 23;
@@ -84,15 +86,16 @@ public record StepSchedule(
 
   /** Creates a schedule without milestones. */
   public StepSchedule(Shape shape, double initialRate, long horizonUpdates, long horizonNs) {
-    this(shape, initialRate, horizonUpdates, horizonNs, List.of(), 1);
+    this(shape, initialRate, horizonUpdates, horizonNs, List.of(), 1, COSINE_WARMUP_UPDATES);
   }
 
   public StepSchedule withInitialRate(double rate) {
-    return new StepSchedule(shape, rate, horizonUpdates, horizonNs, milestones, gamma);
+    return new StepSchedule(
+        shape, rate, horizonUpdates, horizonNs, milestones, gamma, warmupUpdates);
   }
 
   public StepSchedule withHorizon(long updates, long ns) {
-    return new StepSchedule(shape, initialRate, updates, ns, milestones, gamma);
+    return new StepSchedule(shape, initialRate, updates, ns, milestones, gamma, warmupUpdates);
   }
 
   public static StepSchedule constant(double rate) {
@@ -117,7 +120,7 @@ public record StepSchedule(
       return rate;
     }
     if (shape == Shape.WARMUP_COSINE) {
-      rate *= Math.min(1, (updates + 1) / COSINE_WARMUP_UPDATES);
+      rate *= Math.min(1, (updates + 1) / warmupUpdates);
     }
     if (progress == 0) {
       return rate;

@@ -51,7 +51,7 @@ public enum TrainKeyOption {
 
   TAU(Group.STEPS, Keys.TAU, "N"),
   BATCH(Group.STEPS, Keys.BATCH, "N", "--batch-size"),
-  OPTIMIZER(Group.STEPS, Keys.OPTIMIZER, "sgd|momentum|adam"),
+  OPTIMIZER(Group.STEPS, Keys.OPTIMIZER, "sgd|momentum|adam|torch"),
   STEP_SIZE(Group.STEPS, Keys.STEP_SIZE, "ETA", "--lr"),
   STEP_SCHEDULE(Group.STEPS, Keys.SCHEDULE, "NAME"),
 

@@ -7,6 +7,7 @@ import static dev.starling.summary.NumberFormats.precise;
 import static dev.starling.summary.NumberFormats.share;
 
 import dev.starling.data.text.TextCell;
+import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.model.ModelTraits;
 import dev.starling.ops.text.QualityText;
@@ -623,6 +624,9 @@ public final class ProblemDetector {
 
   /** Names the initial learning rate that the run used, which DP-SGD may have limited. */
   private String rate() {
+    if (run.steps().optimizer().rule() == OptimizerSettings.Rule.TORCH_WITH_OWN_RATE) {
+      return "the learning rate of the model's optimizer";
+    }
     double rate = summary.privacy() == null ? run.steps().stepSize() : summary.privacy().stepSize();
     return "the learning rate " + precise(rate);
   }

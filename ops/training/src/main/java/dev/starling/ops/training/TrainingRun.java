@@ -165,7 +165,7 @@ public final class TrainingRun {
             : TrainedData.openAsStartModelDid(run, opener);
     requireClassesToReachAnAccuracy(assembly);
     if (!request.isResumed()) {
-      ModuleChecks.beforeTraining(assembly);
+      ModuleChecks.beforeTraining(assembly).ifPresent(used -> console.note("optimizer: " + used));
     }
     DeviceUse.note(assembly).ifPresent(console::note);
     return assembly;
