@@ -14,7 +14,7 @@ REPEATED = ("compare", "set")
 COLUMNS = ("target", "holdout-by", "sample-weights")
 COLUMN_LISTS = ("without", "categorical")
 SOURCES = ("data", "test", "validation")
-DATA = "a DataFrame or a path, (inputs, labels) as arrays or tensors, or a map-style Dataset of such pairs"
+DATA = "a DataFrame or a path, (inputs, labels) as arrays or tensors, or a map-style Dataset"
 MAX_WORD_BYTES = (128 << 10) - 1  # Linux's MAX_ARG_STRLEN, without the final NUL
 
 

@@ -17,12 +17,14 @@ class LabelCoding(NamedTuple):
         classes: the labels in the order of the model's outputs; empty for regression.
         ignored, has_soft_labels, loss_type: see `StoredSet`. A regression has a `loss_type` only if the worker must
             check that the loss does not take the labels for classes.
+        loss_batch: the samples in a batch whose loss scores a custom task; None for any other task.
     """
 
     classes: list[Any]
     ignored: int | None = None
     has_soft_labels: bool = False
     loss_type: str | None = None
+    loss_batch: int | None = None
 
     @property
     def needs_labels(self) -> bool:
@@ -31,8 +33,9 @@ class LabelCoding(NamedTuple):
 
     def saved(self) -> dict[str, Any]:
         """Returns what later calls without the loss need to read labels in the same way."""
-        return ({} if self.ignored is None else {"ignored": self.ignored}) | (
-            {"has_soft_labels": True} if self.has_soft_labels else {})
+        values = {"ignored": self.ignored, "has_soft_labels": self.has_soft_labels or None,
+                  "loss_batch": self.loss_batch}
+        return {name: value for name, value in values.items() if value is not None}
 
     def targets(self, labels: Any) -> Any:
         """Returns the numbers, or the class indices with -1 for the ignored label."""
@@ -51,7 +54,8 @@ def task_of(labels: Mapping[str, Any], task: Any, allows_fractions: bool = False
     """
     first, train = next(iter(labels.items()))
     if task not in (None, "classification", "regression"):
-        raise ValueError(f"'task' must be 'classification' or 'regression', was {task!r}")
+        raise ValueError(f"'task' must be 'classification' or 'regression', or 'custom' for a PyTorch model, was "
+                         f"{task!r}")
     task = task or ("regression" if train.dtype.kind == "f" else "classification")
     for argument, each in labels.items():
         if (each.dtype.kind == "U") != (train.dtype.kind == "U"):

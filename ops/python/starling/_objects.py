@@ -14,7 +14,7 @@ from ._algorithms import Algorithm
 from ._files import store_blocks
 from ._frames import is_frame
 from ._keywords import spelled, wrong_argument
-from ._label_coding import coding_of, task_of
+from ._label_coding import LabelCoding, coding_of, task_of
 from ._pickles import TAG, dumps
 
 PYTHON = "python:"
@@ -22,6 +22,9 @@ PYTHON = "python:"
 KEYS = {"model": "run.model", "algorithm": "algorithm.name", "split": "data.split", "partition": "data.split",
         "data": "data.source", "validation": "data.validation", "test": "data.test", "task": "data.task"}
 MODEL_OPTIONS = ("loss", "device", "autocast", "shape", "batch_norm")
+CUSTOM = "custom"
+# Of steps.batch, and of the samples that Java evaluates at a time.
+DEFAULT_BATCH, MAX_LOSS_BATCH = 32, 256
 
 
 class Objects:
@@ -50,27 +53,42 @@ class Objects:
         self.classes: list[Any] = []
         self.label_coding: dict[str, Any] = {}
         self._features: set[int] = set()
+        self._collate_fn = given.pop("collate_fn", None)
+        self._batch = given.get("batch", given.get("batch_size"))
+        self._train_sets: list[_datasets.Samples] = []
         self.arguments = self._replaced(self._with_data(given), "")
+        if self._collate_fn is not None and not self._train_sets:
+            raise TypeError("'collate_fn' needs a Dataset as 'data', and a PyTorch model")
 
     def _with_data(self, given: dict[str, Any]) -> dict[str, Any]:
         """Stores the training set together with its held-out sets."""
         validates = not (isinstance(given.get("validation"), str) and given["validation"] == "none")
         held_out = [name for name in ("validation", "test") if name in given and (validates or name == "test")]
-        if not _datasets.is_python_data(given.get("data")):
+        if not (_datasets.is_python_data(given.get("data")) or _datasets.is_list_of_samples(given.get("data"))):
             for name in held_out:
                 if _datasets.is_python_data(given[name]):
                     raise wrong_argument(name, given[name], "a DataFrame or a path, as for 'data'")
             return given
         saved_coding = self._saved.get("label_coding", {})
         indices = saved_coding.get("class_to_idx") or _image_folders.class_indices(given["data"])
-        sets = {name: _datasets.read(_image_folders.relabelled(given.pop(name), indices, name), name)
-                for name in ("data", *held_out)}
-        labels = {name: each.labels for name, each in sets.items()}
         stated = given.pop("task", None) or task_of_saved(self._saved)
-        if not (reads_dataset(self._saved) if self._saved else self.has_model):
+        is_for_module = reads_dataset(self._saved) if self._saved else self.has_model
+        is_custom = is_for_module and (None if stated is None else stated == CUSTOM)
+        sets = {}
+        for name in ("data", *held_out):
+            sets[name] = _datasets.read(_image_folders.relabelled(given.pop(name), indices, name), name, True,
+                                        is_custom, self._collate_fn)
+            is_custom = sets[name].is_custom
+        labels = {name: each.labels for name, each in sets.items()}
+        if not is_for_module:
             task = task_of(labels, stated)
             return {**{name: frame_for_saved(each, self._saved) for name, each in sets.items()}, "task": task, **given}
-        coding = coding_of(labels, sets["data"].label_shape, stated, self._loss(given), saved_coding)
+        if is_custom:
+            batch = self._batch if isinstance(self._batch, int) and self._batch > 0 else DEFAULT_BATCH
+            coding = LabelCoding([], loss_batch=saved_coding.get("loss_batch", min(batch, MAX_LOSS_BATCH)))
+        else:
+            coding = coding_of(labels, sets["data"].label_shape, stated, self._loss(given), saved_coding)
+        self._train_sets.append(sets["data"])
         self.classes = coding.classes
         self.label_coding = {**saved_coding, **coding.saved(), **({"class_to_idx": indices} if indices else {})}
         self._features.add(sets["data"].features)
@@ -84,6 +102,8 @@ class Objects:
 
     def _replaced(self, value: Any, path: str) -> Any:
         key = _key(path)
+        if key == "data.split" and isinstance(value, str) and value.startswith("by:") and len(self._train_sets) == 1:
+            value = _datasets.indices_by(self._train_sets[0], value.removeprefix("by:").strip())
         if key == "data.split" and (partitions := _partitions(value, path)) is not None:
             return f"file:{store_blocks([json.dumps(partitions).encode()], self._folder, 'partitions-{}.json')}"
         if key == "data.source" and _datasets.is_python_data(value):
@@ -159,6 +179,8 @@ def reads_dataset(saved: Mapping[str, Any]) -> bool:
 
 
 def task_of_saved(saved: Mapping[str, Any]) -> str | None:
+    if reads_dataset(saved) and saved["target"].get("name") == "custom task":  # as in Java's Target
+        return CUSTOM
     return ("classification" if saved["target"].get("classes") else "regression") if saved else None
 
 

@@ -50,7 +50,7 @@ class Model:
         Args:
             data: a DataFrame or the path of a table. Columns are matched by name, and the target may be absent. Or an
                 array or tensor of inputs, a tuple with one per argument of the module, or a `Dataset`.
-            options: those of the command, such as `threshold=0.2`, except `out` and `format`.
+            options: those of the command, such as `threshold=0.2`, except `out` and `format`; and `collate_fn`.
         """
         require("pandas", "predict")
         pyarrow, parquet = require("pyarrow", "predict"), require("pyarrow.parquet", "predict")
@@ -59,7 +59,7 @@ class Model:
         saved = description(self.path)
         source, samples = data, None
         if not (is_frame(data) or isinstance(data, (str, os.PathLike))):
-            samples = _datasets.read(data, "data", is_labelled=False)
+            samples = _datasets.read(data, "data", is_labelled=False, collate_fn=options.pop("collate_fn", None))
         with self._reserved("predict") as server:
             if samples is not None:
                 source = (_datasets.store_dataset({"train": samples}, LabelCoding([]), server.folder)
@@ -80,7 +80,7 @@ class Model:
 
         Args:
             data: as for `starling.train`; by default the run's test set.
-            options: those of the command, such as `part="validation"`, except `format`.
+            options: those of the command, such as `part="validation"`, except `format`; and `collate_fn`.
         """
         if "format" in options:
             raise TypeError("evaluate takes no 'format': it returns a dict")

@@ -26,8 +26,9 @@ def train(data: Any = None, **options: Any) -> Run:
 
     Args:
         data: `(inputs, labels)` as arrays or tensors, a map-style `Dataset` of such pairs, a pandas DataFrame, or
-            whatever `--data` takes. `test` and `validation` take the same kind, and `validation="none"` holds out no
-            validation set. A DataFrame needs pyarrow, and its index is no feature.
+            whatever `--data` takes. A PyTorch model also takes samples of [any other form](own-models.md#any-task).
+            `test` and `validation` take the same kind, and `validation="none"` holds out no validation set. A
+            DataFrame needs pyarrow, and its index is no feature.
         options: the command's options, with underscores for hyphens: `learners=4`, `no_baselines=True`,
             `without=["id", "name"]`, `test=frame`, `from_=run.directory`. A [key](configuration.md) has two underscores
             for its dot, as in `steps__momentum=0.9`, or goes into a dict, as in `set={"steps.momentum": 0.9}`. None
@@ -39,9 +40,10 @@ def train(data: Any = None, **options: Any) -> Run:
             the targets, and `shape` a tuple.
         optimizer: also a class of `torch.optim`, or a function that makes
             [optimizers and schedulers](own-models.md#your-own-optimizer) for such a model.
+        collate_fn: makes a batch of a list of the `Dataset`'s samples, as in a `DataLoader`.
         algorithm: also a subclass of one of the algorithm classes.
         split: also a list of indices into `data` per learner, or a dict of them. Its keys are sorted, by value if all
-            are integers or their texts.
+            are integers or their texts. `"by:KEY"` gives a learner to each value of a key in samples that are dicts.
 
     Raises:
         StarlingError: if no installation is found, if the command fails or a model diverges, or with the traceback of

@@ -15,7 +15,7 @@ class StoredSet(NamedTuple):
     """A training, validation or test set. It is pickled as a plain tuple, without the defaults at its end.
 
     Attributes:
-        inputs: a tuple with an array per argument of the module, or a Dataset.
+        inputs: a tuple with an array per argument of the module, and the target of a custom task; or a Dataset.
         label_shape: the shape in which the user has given one label, such as () or (1,).
         labels: those of arrays, unless the class indices that Java reads say everything.
         ignored: the label of samples that have no class.
@@ -24,6 +24,7 @@ class StoredSet(NamedTuple):
         checksums: of each sample of a Dataset, as it was first read.
         is_random: whether the Dataset draws from the global generators. They were seeded with each sample's index.
         is_repeatable: whether another reading gives the same checksums.
+        collate_fn: the user's function that makes a batch of a Dataset's samples.
     """
 
     size: int
@@ -37,6 +38,7 @@ class StoredSet(NamedTuple):
     checksums: Any = None
     is_random: bool = False
     is_repeatable: bool = False
+    collate_fn: Any = None
 
     def pickled(self) -> tuple[Any, ...]:
         values = list(self)

@@ -186,9 +186,8 @@ class Check:
         for step in range(_STEPS):
             self._recipe.seed(step)
             batch = self._batch.copy()
-            output = instance(*batch.inputs)
-            objective.loss(output, objective.scores(output, len(batch.targets)), batch,
-                           self._replica.returns_probabilities.get(True, False)).backward()
+            output, scores = objective.forward(batch)
+            objective.loss(output, scores, batch, self._replica.returns_probabilities.get(True, False)).backward()
             for parameter in parameters:
                 if parameter.grad is not None:
                     parameter.data.add_(parameter.grad, alpha=-rate)
@@ -199,8 +198,7 @@ class Check:
         instance.set_training(False)
         self._recipe.seed(0)
         with torch.no_grad():
-            output = instance(*self._batch.copy().inputs)
-            return Objective(self._recipe, instance).scores(output, len(self._batch.targets)).to("cpu", copy=True)
+            return Objective(self._recipe, instance).forward(self._batch.copy())[1].to("cpu", copy=True)
 
 
 def _require_constant(outside: set[Tensor]) -> None:

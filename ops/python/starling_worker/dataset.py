@@ -17,7 +17,7 @@ from starling._stored_sets import CHECKSUM_TOLERANCE, StoredSet, checksum, class
 from torch import Tensor
 from torch.utils.data import default_collate
 
-from . import Refusal
+from . import Refusal, custom_task
 from .objective import Batch, map_tensors
 from .tensors import converted
 
@@ -46,7 +46,7 @@ class Samples:
         self._sets = [StoredSet(*values) for values in pickle.loads(blocks[0], buffers=blocks[1:])]
         self._names = [name for name in ("train", "validation", "test") if header[name]]
         self._starts = [0, *itertools.accumulate(each.size for each in self._sets)]
-        self._is_labelled = is_labelled
+        self._is_labelled, self._is_custom = is_labelled, "lossBatch" in header
         self._has_negative_classes = any(name.startswith("-") for name in classes)
         self._indices = {key: index for index, name in enumerate(classes) for key in (class_key(name), name)}
 
@@ -68,6 +68,13 @@ class Samples:
         """Returns the inputs and the labels of some rows of one Dataset."""
         index = bisect.bisect(self._starts, rows[0]) - 1
         samples = self._read(index, [row - self._starts[index] for row in rows])
+        collate_fn = self._sets[index].collate_fn
+        if self._is_custom:
+            return (collate_fn or custom_task.collate)(samples), None
+        if collate_fn is not None:
+            # It may sort the samples, as for pack_padded_sequence.
+            batch = collate_fn(samples)
+            return _without_label(batch), _labels_in(batch, len(rows)) if self._is_labelled else None
         return (default_collate([_without_label(sample) for sample in samples]),
                 [_item(sample[-1]) for sample in samples] if self._is_labelled else None)
 
@@ -91,6 +98,8 @@ class Samples:
             if stored.labels is not None:
                 labels = stored.labels[rows.numpy()].tolist()
         inputs = map_tensors(inputs, lambda tensor: converted(tensor, device or tensor.device))
+        if self._is_custom:
+            return Batch([inputs], targets, is_custom=True)
         batch = Batch(inputs, targets, weights, label_shape=self._sets[0].label_shape)
         return batch if labels is None else self._with_labels(batch, labels, stored, device)
 
@@ -137,6 +146,14 @@ class Samples:
 
 def _without_label(sample: Any) -> Sequence[Any]:
     return tuple(sample[:-1] or sample) if isinstance(sample, (tuple, list)) else (sample,)
+
+
+def _labels_in(batch: Any, rows: int) -> list[Any]:
+    labels = batch[-1] if isinstance(batch, (tuple, list)) and len(batch) > 1 else None
+    if labels is None or math.prod(getattr(labels, "shape", None) or [len(labels)]) != rows:
+        raise Refusal("the samples end with a label, so collate_fn must return a tuple that ends with one label per"
+                      " sample. For any other batch, pass task='custom'")
+    return list(map(_item, labels))
 
 
 def _item(label: Any) -> Any:

@@ -45,7 +45,7 @@ class Instance:
         recipe.seed(seed)
         self.module = _made(source, recipe)
         self.roots: dict[str, Any] = {"": self.module}
-        self.loss: Callable[[Any, torch.Tensor], Any] | None = None
+        self.loss: Callable[[Any, Any], Any] | None = None
         if recipe.loss is not None:
             loss = load(recipe.loss)
             loss = loss() if inspect.isclass(loss) else loss
@@ -56,13 +56,13 @@ class Instance:
         self._frozen = list(_frozen_parts(self.module))
         self.set_training(True)
 
-    def __call__(self, *inputs: Any) -> Any:
+    def __call__(self, /, *inputs: Any, **keywords: Any) -> Any:
         """Calls the module. Under autocast the loss still gets float32, as PyTorch's own losses would convert to."""
         if self._recipe.autocast is None:
-            return self.module(*inputs)
+            return self.module(*inputs, **keywords)
         device = self._recipe.device
         with torch.autocast("cpu" if device is None else device.type, self._recipe.autocast):
-            return _as_float32(self.module(*inputs))
+            return _as_float32(self.module(*inputs, **keywords))
 
     def entries(self) -> list[Entry]:
         """Returns the parameters and buffers of the module, and then those of the loss, under all their names."""

@@ -1,6 +1,7 @@
 """Turns a module's output into its loss, and into the predictions that Java scores."""
 from __future__ import annotations
 
+import functools
 from typing import Any, Callable, Mapping, NamedTuple, Sequence
 
 import torch
@@ -9,6 +10,7 @@ from torch.nn import functional
 from torch.utils._pytree import tree_flatten
 
 from . import Refusal
+from .custom_task import CustomTask
 from .instance import Instance, Recipe
 
 _TINY = torch.finfo(torch.float32).tiny
@@ -31,6 +33,7 @@ class Batch(NamedTuple):
         label_shape: the shape of one label in the user's data; None for a table.
         is_labelled: a flag per sample, if some have the label that the loss ignores. Their target is NaN.
         has_negative_classes: whether a label of the data is below 0.
+        is_custom: whether the task is custom. The one input is then the collated batch, and the targets are zeros.
     """
 
     inputs: Sequence[Any]
@@ -40,6 +43,7 @@ class Batch(NamedTuple):
     label_shape: tuple[int, ...] | None = None
     is_labelled: Tensor | None = None
     has_negative_classes: bool = False
+    is_custom: bool = False
 
     def copy(self) -> Batch:
         """Returns a batch with its own inputs, which a module may change in place."""
@@ -69,8 +73,21 @@ class Objective:
         self._name, self._classes, self._own_loss = recipe.name, recipe.classes, instance.loss
         self._is_loss_checked = self._needs_indices = self.takes_probabilities = self.takes_classes = False
         self.ignored: int | None = None
+        self._instance = instance
 
-    def scores(self, output: Any, rows: int) -> Tensor:
+    def forward(self, batch: Batch) -> tuple[Any, Tensor]:
+        """Returns the module's output, and the scores. In a custom task, each sample scores the loss of its batch."""
+        if batch.is_custom:
+            output, loss = self._custom_task.loss(*batch.inputs)
+            return output, loss.float().expand(len(batch.targets), 1)
+        output = self._instance(*batch.inputs)
+        return output, self._scores(output, len(batch.targets))
+
+    @functools.cached_property
+    def _custom_task(self) -> CustomTask:
+        return CustomTask(self._name, self._instance)
+
+    def _scores(self, output: Any, rows: int) -> Tensor:
         """Returns the logits, probabilities or predicted numbers, with a row per sample."""
         if isinstance(output, Tensor) and output.shape == (rows, self._classes or 1):
             return output
@@ -105,6 +122,8 @@ class Objective:
 
     def loss(self, output: Any, scores: Tensor, batch: Batch, are_probabilities: bool) -> Tensor:
         """Returns the mean loss. `are_probabilities` matters only to the standard loss."""
+        if batch.is_custom:
+            return scores[0, 0]
         weights = batch.weights
         if self._own_loss is not None:
             loss = self._call_own_loss(output, scores, batch)

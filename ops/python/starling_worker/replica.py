@@ -184,8 +184,7 @@ class Replica:
             self.discard_changes()
 
     def _forward(self, batch: Batch, is_training: bool) -> tuple[Any, Tensor]:
-        output = self.instance(*batch.inputs)
-        scores = self.objective.scores(output, len(batch.targets))
+        output, scores = self.objective.forward(batch)
         if is_training not in self.returns_probabilities:
             if leave_unit_interval(scores):
                 self.returns_probabilities[is_training] = False
@@ -205,8 +204,7 @@ class Replica:
                 for tensor, values in zip(trained, first):
                     tensor.data.copy_(values + sign * deviation * torch.randn_like(values))
                 try:
-                    output = self.instance(*batch.copy().inputs)
-                    scores = self.objective.scores(output, len(batch.targets))
+                    scores = self.objective.forward(batch.copy())[1]
                 except Exception:
                     continue  # The module may reject such parameters.
                 if leave_unit_interval(scores):

@@ -6,6 +6,7 @@ import runpy
 import subprocess
 import sys
 from pathlib import Path
+from pydoc_data.topics import topics
 
 import numpy as np
 import pytest
@@ -34,6 +35,18 @@ def test_the_gpt_learns(example, group):
 def test_the_resnet_learns(example, group):
     output = example("resnet.py", "--epochs", "1", "--bind", group["bind"])
     assert float(re.search(r"test accuracy ([\d.]+)", output)[1]) > 0.3
+
+
+def test_the_gpt_2_of_several_authors_learns_and_is_plotted(example, tmp_path, monkeypatch):
+    for package in ("transformers", "matplotlib", "cloudpickle"):
+        pytest.importorskip(package)
+    for name in ("execmodel", "specialnames", "types"):
+        (tmp_path / f"{name}.txt").write_text(topics[name][:3000])
+    monkeypatch.chdir(tmp_path)
+    last_rows = example("gpt2_authors.py", ".", "30", "1").splitlines()[-2:]
+    # Guessing a byte has a perplexity of 256.
+    assert [float(row.split()[-1]) < 64 for row in last_rows] == [True, True]
+    assert (tmp_path / "gpt2-authors.png").exists()
 
 
 def test_the_cifar_benchmark_prints_its_accuracy_beside_the_published_one(tmp_path, monkeypatch, capsys):

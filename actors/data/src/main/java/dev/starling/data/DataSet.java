@@ -128,6 +128,11 @@ public final class DataSet {
     return dataset;
   }
 
+  /** Returns whether the target is {@link Target#CUSTOM}. */
+  public boolean hasCustomTask() {
+    return dataset != null && dataset.isCustom();
+  }
+
   /**
    * Returns whether a stored value was imputed: a number, or the first value of a time.
    *

@@ -12,6 +12,9 @@ import java.util.stream.IntStream;
  * @param scale the scaling of a regression target; {@link Scale#NONE} for classification
  */
 public record Target(String name, List<String> classes, Scale scale) {
+  /** Stands for a task that only the user's loss can score. Each row has the constant target 0. */
+  public static final Target CUSTOM = ofNumber("custom task", new Scale(0, 0));
+
   public Target {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(scale, "scale");
@@ -42,5 +45,9 @@ public record Target(String name, List<String> classes, Scale scale) {
 
   public boolean isNumber() {
     return classes.isEmpty();
+  }
+
+  public boolean isCustom() {
+    return equals(CUSTOM);
   }
 }

@@ -49,7 +49,9 @@ public final class Evaluator {
         theta,
         data,
         batch,
-        (outputs, first) -> scores.add(outputs, batch::target, first, batch.rows(), weights));
+        data.hasCustomTask()
+            ? (losses, _) -> scores.addLosses(losses, batch.rows())
+            : (outputs, first) -> scores.add(outputs, batch::target, first, batch.rows(), weights));
     return scores;
   }
 
@@ -131,8 +133,7 @@ public final class Evaluator {
       Model model, ParameterVector theta, DataSet data, Batch batch, ObjIntConsumer<float[]> sink) {
     float[] outputs = new float[Math.multiplyExact(batch.capacity(), model.outputs())];
     for (int first = 0; first < data.size(); first += batch.rows()) {
-      batch.clear();
-      batch.addRange(data, first, Math.min(batch.capacity(), data.size() - first));
+      batch.takeForEvaluation(data, first);
       model.predict(theta, batch, outputs);
       sink.accept(outputs, first);
     }
@@ -153,6 +154,9 @@ public final class Evaluator {
 
   /** Returns the loss of one row of a batch, without its weight; 0 if the row has no label. */
   public static double lossOf(Model model, Batch batch, float[] outputs, int row) {
+    if (batch.hasCustomTask()) {
+      return outputs[row];
+    }
     return Float.isNaN(batch.target(row))
         ? 0
         : lossOf(outputs, row, model.outputs(), model.classifies(), batch.target(row));

@@ -97,6 +97,15 @@ public final class ScoreAccumulator {
     rows++;
   }
 
+  /** Adds rows of a custom task, of which only the loss is known. */
+  void addLosses(float[] losses, int count) {
+    for (int row = 0; row < count; row++) {
+      lossSum += losses[row];
+    }
+    weightSum += count;
+    rows += count;
+  }
+
   private void addClass(float[] outputs, int row, int label, double weight) {
     int answer = Evaluator.predictedClass(outputs, row, width);
     support[label] += weight;

@@ -107,7 +107,7 @@ public final class ModelRanking {
   }
 
   private double behind(double error, double other) {
-    return isOfClasses ? error - other : error / other - 1;
+    return isOfClasses ? error - other : (error - other) / Math.abs(other);
   }
 
   /** Returns the median; NaN if empty. */

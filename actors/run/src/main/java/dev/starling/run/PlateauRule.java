@@ -59,11 +59,13 @@ public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate) {
     double windowStart = (1 - WINDOW) * updates;
     double epochs = WINDOW * steps / Math.max(MIN_STEPS, stepsPerEpoch);
     double before = lowestLossUpTo(curve, windowStart);
-    double required = before / (1 + MIN_GAIN_PER_EPOCH * epochs) - MIN_ABSOLUTE_GAIN;
+    // The loss of a custom task may be negative.
+    double gain = Math.abs(before) * (1 - 1 / (1 + MIN_GAIN_PER_EPOCH * epochs));
+    double required = before - gain - MIN_ABSOLUTE_GAIN;
     if (steps < MIN_STEPS
         || curve.stream().filter(point -> point.updates() > windowStart).count() < MIN_VALIDATIONS
         || lowestLossUpTo(curve, (double) updates) < required
-        || (1 + TREND_ALLOWANCE) * before - gainOfTrend(curve, updates) < required) {
+        || before + TREND_ALLOWANCE * Math.abs(before) - gainOfTrend(curve, updates) < required) {
       return Anneal.NONE;
     }
     return new Anneal(nowUpdates, nowUpdates + (long) Math.ceil(ANNEAL_SHARE * updates));

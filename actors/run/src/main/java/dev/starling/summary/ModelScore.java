@@ -41,6 +41,9 @@ public record ModelScore(
 
   /** Returns the main scores as a phrase. */
   public String describe() {
+    if (accuracy == null && rmse == null && r2 == null) {
+      return "loss " + NumberFormats.compact(loss);
+    }
     if (accuracy == null) {
       return "rmse %s, R² %s".formatted(NumberFormats.compact(rmse), NumberFormats.fixed(r2, 3));
     }

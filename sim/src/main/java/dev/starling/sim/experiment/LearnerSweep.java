@@ -8,6 +8,7 @@ import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.config.AlgorithmKeys;
 import dev.starling.config.RateFormula;
 import dev.starling.config.RunConfigException;
+import dev.starling.data.partition.PartitionsFile;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.stored.Releases;
@@ -17,6 +18,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -99,6 +102,14 @@ final class LearnerSweep implements SweepEngine {
   @Override
   public String learnersKey() {
     return LEARNERS;
+  }
+
+  @Override
+  public OptionalInt impliedLearners(Map<String, ConfigValue> settings) {
+    return Optional.ofNullable(settings.get(Keys.SPLIT.name()))
+        .flatMap(split -> PartitionsFile.of(ExperimentText.text(split)))
+        .map(file -> OptionalInt.of(file.learners()))
+        .orElse(OptionalInt.empty());
   }
 
   @Override

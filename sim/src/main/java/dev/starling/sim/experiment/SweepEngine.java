@@ -5,6 +5,8 @@ import com.typesafe.config.ConfigValue;
 import dev.starling.config.RunConfigException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -33,6 +35,11 @@ public interface SweepEngine {
 
   /** Returns the key of the learner count, on which {@code from} blocks are conditioned. */
   String learnersKey();
+
+  /** Returns the number of learners that the other settings of a point leave no choice about. */
+  default OptionalInt impliedLearners(Map<String, ConfigValue> settings) {
+    return OptionalInt.empty();
+  }
 
   /** Returns whether a value of {@code key} is a list, so that only a list of lists sweeps it. */
   default boolean takesList(String key) {

@@ -198,6 +198,14 @@ final class SweepPoints {
       }
       all = longer;
     }
+    String learnersKey = engine.learnersKey();
+    if (!sweep.containsKey(learnersKey) && !arm.containsKey(learnersKey)) {
+      for (Map<String, ConfigValue> settings : all) {
+        engine
+            .impliedLearners(settings)
+            .ifPresent(count -> settings.put(learnersKey, ConfigValueFactory.fromAnyRef(count)));
+      }
+    }
     return all;
   }
 

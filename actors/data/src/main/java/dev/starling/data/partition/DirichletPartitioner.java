@@ -33,7 +33,7 @@ record DirichletPartitioner(double alpha) implements Partitioner.Strategy {
 
   /** Returns those of {@code rows} that belong to each class or quantile. */
   static int[][] classesOf(DataSet train, int[] rows) {
-    int[] sorted = RowOrder.by(train::target, rows);
+    int[] sorted = RowOrder.byTarget(train, rows);
     if (train.classes() == 0) {
       return RowOrder.pieces(sorted, Math.min(TARGET_GROUPS, rows.length));
     }

@@ -87,6 +87,9 @@ final class PartitionTable {
       text.append(TextCell.left(NAME_HEADING, clientColumns)).append(' ');
     }
     add(HEADER);
+    if (train.hasCustomTask()) {
+      return;
+    }
     if (train.classes() == 0) {
       add(" %10s %10s %10s", "min", "mean", "max");
     } else if (train.classes() > CLASSES_MAX) {
@@ -99,6 +102,9 @@ final class PartitionTable {
   }
 
   private void addContent(int learner) {
+    if (train.hasCustomTask()) {
+      return;
+    }
     if (train.classes() == 0) {
       addTargets(learner);
     } else if (train.classes() > CLASSES_MAX) {

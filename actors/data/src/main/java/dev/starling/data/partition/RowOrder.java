@@ -12,7 +12,20 @@ final class RowOrder {
 
   /** Returns the rows by ascending target, with ties in random order. */
   static int[] byTarget(DataSet data, RandomStream random) {
-    return by(data::target, random.permutation(data.size()));
+    return byTarget(data, random.permutation(data.size()));
+  }
+
+  /**
+   * Returns {@code rows} stably sorted by target.
+   *
+   * @throws IllegalArgumentException if the task is custom
+   */
+  static int[] byTarget(DataSet data, int[] rows) {
+    if (data.hasCustomTask()) {
+      throw new IllegalArgumentException(
+          "data.split needs labels, which a custom task lacks: use iid, quantity:ALPHA, by:KEY, or a list of indices per learner");
+    }
+    return by(data::target, rows);
   }
 
   /** Returns the rows by ascending first feature, with ties in their original order. */
@@ -21,7 +34,7 @@ final class RowOrder {
   }
 
   /** Returns {@code rows} stably sorted by {@code value}. */
-  static int[] by(IntToDoubleFunction value, int[] rows) {
+  private static int[] by(IntToDoubleFunction value, int[] rows) {
     long[] keys = new long[rows.length];
     for (int i = 0; i < keys.length; i++) {
       // Sort one primitive long per row: the value in the high bits, the position in the low bits.

@@ -51,9 +51,10 @@ final class DatasetFile {
    *
    * @param classes empty for regression, and for samples without labels
    * @param augmented whether the training set draws random transforms; null for false
+   * @param lossBatch see {@link DatasetReference}; null unless the task is custom
    */
   private record Header(
-      int train, int validation, int test, List<String> classes, Boolean augmented) {
+      int train, int validation, int test, List<String> classes, Boolean augmented, Integer lossBatch) {
     int rows() {
       return train + validation + test;
     }
@@ -62,6 +63,7 @@ final class DatasetFile {
       return classes != null
           && !classes.contains(null)
           && train > 0
+          && (lossBatch == null || (lossBatch > 0 && classes.isEmpty()))
           && Math.min(validation, test) >= 0
           && (long) train + validation + test <= MAX_ROWS;
     }
@@ -177,10 +179,19 @@ final class DatasetFile {
     if (header.classes.size() == 1) {
       throw source.refused("all labels are the same, but classification needs two classes");
     }
-    return new DataSchema(COLUMNS, Target.ofClasses("", header.classes));
+    return new DataSchema(COLUMNS, isCustom() ? Target.CUSTOM : Target.ofClasses("", header.classes));
+  }
+
+  private boolean isCustom() {
+    return header.lossBatch != null;
   }
 
   private DataSet labelled(String set, int[] rows, Target target) {
+    if (target.isCustom() != isCustom()) {
+      throw source.refused(
+          "the model's task is %s, but that of these samples is %s"
+              .formatted(isCustom() ? "not custom" : "custom", isCustom() ? "custom" : "not"));
+    }
     if (target.isNumber() != header.classes.isEmpty()) {
       throw source.refused(
           "the model predicts %s, but the labels are not of that kind"
@@ -214,7 +225,7 @@ final class DatasetFile {
       features[2 * i + DatasetReference.ROW_FEATURE] = rows[i];
     }
     return new DataSet(source.path().getFileName() + set, 2, classes.size(), features, targets)
-        .withDataset(new DatasetReference(source.path().toAbsolutePath(), target != null, classes));
+        .withDataset(new DatasetReference(source.path().toAbsolutePath(), target != null, classes, isCustom() ? header.lossBatch : 0));
   }
 
   private boolean hasLabel(int row) {

@@ -57,6 +57,9 @@ public final class ModelSections {
   }
 
   static String headline(Target target) {
+    if (target.isCustom()) {
+      return "A model for a custom task";
+    }
     String task =
         target.isNumber()
             ? "regression"
@@ -116,6 +119,9 @@ public final class ModelSections {
   private String scoresCaption() {
     String rows = NumberFormats.counted(first.score().samples(), "row");
     String text = "Measured on " + report.rowsName() + " (" + rows + ").";
+    if (report.target().isCustom()) {
+      return text + " The loss is the one that the model was trained with.";
+    }
     boolean isNumber = report.target().isNumber();
     if (first.constant().filter(report.scores()::contains).isPresent()) {
       text +=

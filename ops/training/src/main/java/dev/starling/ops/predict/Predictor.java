@@ -40,9 +40,13 @@ public final class Predictor implements AutoCloseable {
 
   /**
    * @param theta the parameters, which are copied
-   * @throws DataException if a custom model's number of outputs does not match its data's classes
+   * @throws DataException if a custom model's number of outputs does not match its data's classes, or if the task is custom
    */
   public Predictor(ModelDescription description, float[] theta) {
+    if (description.data().target().isCustom()) {
+      throw new DataException(
+          "the model has a custom task, so Starling knows only its loss: to predict, load model.pt into your module");
+    }
     this.description = description;
     int width = description.data().features();
     boolean isExpanded = !ModelTraits.of(description.model()).embedsColumns();

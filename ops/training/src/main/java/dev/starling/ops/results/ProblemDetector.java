@@ -129,6 +129,9 @@ public final class ProblemDetector {
   }
 
   private Optional<Problem> ofScores() {
+    if (evaluationSet.target().isCustom()) {
+      return Optional.empty(); // No trivial predictor is known.
+    }
     if (evaluationSet.target().isNumber() && evaluationSet.target().scale().deviation() == 0) {
       return Optional.of(constantTarget());
     }

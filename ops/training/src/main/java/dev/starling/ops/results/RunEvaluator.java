@@ -300,7 +300,7 @@ public final class RunEvaluator {
     }
     if (measured.accuracy() != null) {
       builder.classes(classes == null ? evaluationSet.classes() : classes);
-    } else if (evaluationSet.target().isNumber()) {
+    } else if (evaluationSet.target().isNumber() && !evaluationSet.target().isCustom()) {
       builder.rmse(spread(outcome, evaluationSet::rmse)).r2(spread(outcome, evaluationSet::r2));
     }
     RunSummary summary = builder.build();

@@ -420,8 +420,8 @@ public final class TrainingRun {
   private void requireClassesToReachAnAccuracy(RunAssembly assembly) {
     if (run.limits().untilAccuracy() > 0 && assembly.data().train().classes() == 0) {
       throw new IllegalArgumentException(
-          "run.until is a target accuracy, but %s is a regression data set: use --updates"
-                  .formatted(SourceSpec.displayName(run.data().source().text()))
+          "run.until is a target accuracy, but %s is %s: use --updates"
+                  .formatted(SourceSpec.displayName(run.data().source().text()), assembly.data().train().hasCustomTask() ? "for a custom task" : "a regression data set")
               + " or --seconds");
     }
   }
