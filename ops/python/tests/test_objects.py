@@ -167,11 +167,12 @@ PAIR = (numpy.ones((3, 2)), [0, 1, 0])
 
 
 @pytest.mark.parametrize("name, arguments", [
-    ("data", {"data": numpy.ones((3, 2))}), ("data", {"data": (numpy.ones(3), [0, 1])}),
-    ("data", {"data": (numpy.ones(3), numpy.eye(3))}), ("data", {"data": (numpy.ones(0), [])}),
+    ("data", {"data": numpy.ones((3, 2)), "model": "mlp:4"}), ("data", {"data": (numpy.ones(3), [0, 1])}),
+    ("data", {"data": (numpy.ones(3), numpy.eye(3)), "task": "classification"}), ("data", {"data": (numpy.ones(0), [])}),
     ("data", {"data": (numpy.ones(2), [1.0, numpy.nan])}), ("data", {"data": (numpy.ones(2), ["a", numpy.nan])}),
     ("data", {"data": (numpy.ones(2), [0, 10 ** 9])}), ("data", {"data": torch.utils.data.DataLoader([1])}),
-    ("data", {"data": torch.utils.data.ChainDataset([])}), (r"data\[0\]", {"data": torch.utils.data.Subset([1], [0])}),
+    ("data", {"data": torch.utils.data.ChainDataset([])}),
+    (r"data\[0\]", {"data": torch.utils.data.Subset([1], [0]), "task": "regression"}),
     ("data", {"data": Noisy(3), "model": "mlp:4"}), ("test", {"data": PAIR, "test": "test.csv"}),
     ("test", {"data": PAIR, "test": Noisy(2)}), ("validation", {"data": "digits", "validation": PAIR}),
     ("task", {"data": PAIR, "task": "ranking"}), ("model", {"model": 3}), ("model", {"model": {"a": 1}.keys()}),
