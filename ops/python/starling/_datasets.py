@@ -112,8 +112,9 @@ def read(value: Any, argument: str, is_labelled: bool = True, is_custom: bool | 
     takes_any_form = not is_labelled or is_custom is not False
     if hasattr(value, "__array__") and takes_any_form:
         value = (value,)
-    # A list of inputs has one per sample, unless it is a pair for training.
-    is_pair = _are_arrays(value) and is_labelled and collate_fn is None and len(value) > 1
+    # A list of arrays has one per sample, unless it is for training and has no more entries than these have rows.
+    is_pair = (_are_arrays(value) and is_labelled and collate_fn is None and len(value) > 1
+               and (isinstance(value, tuple) or len(value) <= max([2, *value[0].shape[:1]])))
     if is_pair or _are_arrays(value) and isinstance(value, tuple) and takes_any_form:
         if collate_fn is not None:
             raise wrong_argument(argument, value, "a Dataset or a list of samples, since 'collate_fn' is given")

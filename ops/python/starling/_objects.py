@@ -54,7 +54,7 @@ class Objects:
         self.label_coding: dict[str, Any] = {}
         self._features: set[int] = set()
         self._collate_fn = given.pop("collate_fn", None)
-        self._batch = given.get("batch", given.get("batch_size"))
+        self._batches = list(_values_of("steps.batch", given))
         self._train_sets: list[_datasets.Samples] = []
         self.arguments = self._replaced(self._with_data(given), "")
         if self._collate_fn is not None and not self._train_sets:
@@ -84,7 +84,7 @@ class Objects:
             task = task_of(labels, stated)
             return {**{name: frame_for_saved(each, self._saved) for name, each in sets.items()}, "task": task, **given}
         if is_custom:
-            batch = self._batch if isinstance(self._batch, int) and self._batch > 0 else DEFAULT_BATCH
+            batch = min((each for each in self._batches if isinstance(each, int) and each > 0), default=DEFAULT_BATCH)
             coding = LabelCoding([], loss_batch=saved_coding.get("loss_batch", min(batch, MAX_LOSS_BATCH)))
         else:
             coding = coding_of(labels, sets["data"].label_shape, stated, self._loss(given), saved_coding)
@@ -195,8 +195,10 @@ def frame_for_saved(samples: _datasets.Samples, saved: Mapping[str, Any]) -> Any
 
 
 def _key(path: str) -> str | None:
-    """Returns the key that an argument sets, if it is among `KEYS`."""
+    """Returns the key that an argument sets, if it is among `KEYS` or is the batch size."""
     name = re.sub(r"^(set|sweep|arms)\.", "", spelled(path))
+    if name in ("steps.batch", "batch", "batch-size"):
+        return "steps.batch"
     return name if name in KEYS.values() else KEYS.get(path)
 
 

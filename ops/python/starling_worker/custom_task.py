@@ -15,17 +15,23 @@ from .instance import Instance
 
 def collate(samples: Sequence[Any]) -> Any:
     """Like `default_collate`, which would transpose the lists of numbers that a tokenizer returns."""
-    if isinstance(samples[0], Mapping):
-        samples = [{key: torch.tensor(value) if _are_numbers(value) else value for key, value in sample.items()}
-                   for sample in samples]
     try:
-        return default_collate(list(samples))
+        return default_collate(list(map(_with_tensors, samples)))
     except RuntimeError as error:
         raise Refusal(f"the samples make no batch ({error}): pass a collate_fn that pads them") from None
 
 
+def _with_tensors(sample: Any) -> Any:
+    if isinstance(sample, Mapping):
+        return {key: _with_tensors(value) for key, value in sample.items()}
+    if _are_numbers(sample):
+        return torch.tensor(sample)
+    return list(map(_with_tensors, sample)) if type(sample) in (tuple, list) else sample
+
+
 def _are_numbers(value: Any) -> bool:
-    return isinstance(value, list) and bool(value) and (isinstance(value[0], (int, float)) or _are_numbers(value[0]))
+    return isinstance(value, list) and bool(value) and (all(isinstance(each, (int, float)) for each in value)
+                                                        or all(map(_are_numbers, value)))
 
 
 class CustomTask:
@@ -43,7 +49,7 @@ class CustomTask:
             keywords = self._keywords(batch)
             output, target = self._call([] if keywords else [batch], keywords), batch
         else:
-            parts = batch if isinstance(batch, list) else [batch]
+            parts = batch if isinstance(batch, (tuple, list)) else [batch]
             output, target = self._call(parts if own_loss is None else parts[:-1] or parts, {}), parts[-1]
         if own_loss is None:
             return output, self._loss_in(output)

@@ -6,6 +6,7 @@ import pytest
 
 import starling
 from starling._objects import Objects
+from starling_worker.dataset import Samples
 
 torch = pytest.importorskip("torch")
 pytest.importorskip("pandas")
@@ -105,6 +106,39 @@ def test_a_multi_label_classifier_is_scored_in_batches_of_the_stated_size():
     batches = zip(test[0].split(8), test[1].split(8))
     assert run.summary["loss"]["median"] == pytest.approx(sum(len(x) * loss(module(x), y).item() for x, y in batches)
                                                           / 20)
+
+
+@pytest.mark.parametrize("data, task, shapes", [
+    (list(torch.ones(9, 4)), None, [(2, 4)]), ([[1, 2, 3]] * 9, "custom", [(2, 3)]),
+    ([(torch.ones(4), [0.0, 1.0, 1.0])] * 9, None, [(2, 4), (2, 3)])])
+def test_lists_keep_their_samples_in_the_first_dimension(data, task, shapes, tmp_path):
+    source = Objects({"data": data, "model": Tagger, "task": task}, tmp_path).arguments["data"]
+
+    batch = Samples(source.removeprefix("dataset:"), True, []).collated([0, 8])[0]
+
+    assert [each.shape for each in (batch if isinstance(batch, list) else [batch])] == shapes
+
+
+@pytest.mark.parametrize("options", [{"batch_size": 4}, {"steps__batch": 4}, {"set": {"steps.batch": 4}},
+                                     {"sweep": {"steps": {"batch": [8, 4]}}}])
+def test_every_spelling_of_the_batch_size_counts_for_the_scores(options, tmp_path):
+    assert Objects({"data": torch.ones(9, 2), "model": Tagger, **options}, tmp_path).label_coding == {"loss_batch": 4}
+
+
+def test_an_experiment_keeps_the_rate_of_an_own_optimizer_and_takes_its_learners_from_the_partitions():
+    x, module = torch.randn(8, 3), nn.Linear(3, 3)
+
+    rows = starling.experiment(
+        data=x, test=x, validation=x, model=module, loss=nn.MSELoss(), split=[range(8)], out="runs/sweep", seeds=1,
+        optimizer=lambda params: torch.optim.SGD(params, 0.1), claim="It learns.", refuted_by="It does not.",
+        engine="learners", measure=["mean-loss"], sweep={"run.updates": 3, "steps.batch": 8}).rows
+
+    optimizer = torch.optim.SGD(module.parameters(), 0.1)
+    for _ in range(3):
+        optimizer.zero_grad()
+        functional.mse_loss(module(x), x).backward()
+        optimizer.step()
+    assert rows["mean_loss"].tolist() == pytest.approx([functional.mse_loss(module(x), x).item()], abs=1e-5)
 
 
 def test_a_collate_fn_may_pad_and_sort_samples_that_have_a_label():

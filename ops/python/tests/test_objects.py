@@ -168,7 +168,8 @@ PAIR = (numpy.ones((3, 2)), [0, 1, 0])
 
 @pytest.mark.parametrize("name, arguments", [
     ("data", {"data": numpy.ones((3, 2)), "model": "mlp:4"}), ("data", {"data": (numpy.ones(3), [0, 1])}),
-    ("data", {"data": (numpy.ones(3), numpy.eye(3)), "task": "classification"}), ("data", {"data": (numpy.ones(0), [])}),
+    ("data", {"data": (numpy.ones(3), numpy.eye(3)), "task": "classification"}),
+    ("data", {"data": (numpy.ones(0), [])}),
     ("data", {"data": (numpy.ones(2), [1.0, numpy.nan])}), ("data", {"data": (numpy.ones(2), ["a", numpy.nan])}),
     ("data", {"data": (numpy.ones(2), [0, 10 ** 9])}), ("data", {"data": torch.utils.data.DataLoader([1])}),
     ("data", {"data": torch.utils.data.ChainDataset([])}),

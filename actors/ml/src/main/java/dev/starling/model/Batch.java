@@ -202,13 +202,6 @@ public final class Batch implements AutoCloseable {
     return ParameterVector.allocate(capacity * width);
   }
 
-  /** Replaces the rows by the next ones that an evaluation takes from {@code first} on. */
-  public void takeForEvaluation(DataSet data, int first) {
-    int most = data.hasCustomTask() ? Math.min(capacity(), data.dataset().lossBatch()) : capacity();
-    clear();
-    addRange(data, first, Math.min(most, data.size() - first));
-  }
-
   boolean hasCustomTask() {
     return source != null && source.hasCustomTask();
   }

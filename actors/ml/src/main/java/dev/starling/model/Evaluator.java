@@ -133,10 +133,17 @@ public final class Evaluator {
       Model model, ParameterVector theta, DataSet data, Batch batch, ObjIntConsumer<float[]> sink) {
     float[] outputs = new float[Math.multiplyExact(batch.capacity(), model.outputs())];
     for (int first = 0; first < data.size(); first += batch.rows()) {
-      batch.takeForEvaluation(data, first);
+      fill(batch, data, first);
       model.predict(theta, batch, outputs);
       sink.accept(outputs, first);
     }
+  }
+
+  /** Replaces the rows of a batch by those that are evaluated together from {@code first} on. */
+  public static void fill(Batch batch, DataSet data, int first) {
+    int most = data.hasCustomTask() ? data.dataset().lossBatch() : batch.capacity();
+    batch.clear();
+    batch.addRange(data, first, Math.min(Math.min(most, batch.capacity()), data.size() - first));
   }
 
   /** Returns the predicted class for a row of outputs, or -1 if the row contains a NaN. */

@@ -64,8 +64,8 @@ public final class TorchLayout {
   }
 
   /**
-   * Creates the layout of a saved model. Its loss is not needed for predictions. If it is absent, the
-   * parameters of the loss are taken from {@code savedLabels}, and only fill their place.
+   * Creates the layout of a saved model. Its loss is not needed for predictions. If it is absent,
+   * the parameters of the loss are taken from {@code savedLabels}, and only fill their place.
    *
    * @throws IllegalArgumentException if the module has other tensors than the saved one
    */

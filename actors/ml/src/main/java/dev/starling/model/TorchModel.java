@@ -102,7 +102,8 @@ public final class TorchModel implements LibraryModel {
             Integer.toString(classes),
             Long.toUnsignedString(spec.seed().orElse(0)),
             spec.seed().isEmpty() ? "1" : "2",
-            Boolean.toString(spec.seed().isPresent() && (!isSaved || spec.savedLabels().contains(" loss:"))),
+            Boolean.toString(
+                spec.seed().isPresent() && (!isSaved || spec.savedLabels().contains(" loss:"))),
             Boolean.toString(hasLearners));
     worker.requireSameCode();
     layout =

@@ -229,7 +229,7 @@ final class DescriptionReader {
       throw new IllegalArgumentException(
           optimizer.equals(StepRules.TORCH)
               ? "steps.optimizer = torch needs a PyTorch model with the option optimizer, as in 'python:net.py:make?optimizer=adamw'"
-              : "steps.optimizer = %s contradicts the model's option optimizer: remove one of them"
+              : "steps.optimizer = %s contradicts the model's option optimizer: remove the key, or name the model without that option"
                   .formatted(optimizer));
     }
     if (optimizer.equals(StepRules.TORCH)) {

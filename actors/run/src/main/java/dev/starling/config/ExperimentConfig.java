@@ -3,6 +3,7 @@ package dev.starling.config;
 import com.typesafe.config.Config;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.keys.Keys;
+import dev.starling.model.TorchSpec;
 import dev.starling.stored.RunMigration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,16 +12,16 @@ import java.util.stream.Stream;
 
 /** Resolves the keys of an experiment's run, with defaults that keep its arms comparable. */
 public final class ExperimentConfig {
-  /** An experiment compares the last models of runs of equal length. */
-  private static final List<String> DEFAULTS =
-      List.of("run.keep-best=off", "steps.schedule=cosine");
-
   private ExperimentConfig() {}
 
   /** Takes the overrides of {@link RunConfig#load}. */
   public static RunConfig load(List<String> overrides) {
-    List<String> all = new ArrayList<>(DEFAULTS);
+    // An experiment compares the last models of runs of equal length.
+    List<String> all = new ArrayList<>(List.of("run.keep-best=off"));
     all.addAll(RunMigration.ofExperiment(overrides));
+    if (!TorchSpec.namesOptimizer(resolverOf(all).get(Keys.MODEL))) {
+      all.addFirst("steps.schedule=cosine");
+    }
     // Here auto never means primal gossip, so that all splits share one method.
     if (resolverOf(all).derives(Keys.ALGORITHM, AlgorithmSettings.PRIMAL_GOSSIP)) {
       // Of all conditions for an algorithm, only those of primal gossip include the split.

@@ -38,7 +38,7 @@ final class ValidationPass implements AutoCloseable {
     Batch batch = workspace.batch();
     int end = Math.min(rows.size(), nextRow + SLICE_ROWS);
     while (nextRow < end) {
-      batch.takeForEvaluation(rows, nextRow);
+      Evaluator.fill(batch, rows, nextRow);
       workspace.model().predict(snapshot, batch, outputs);
       for (int row = 0; row < batch.rows(); row++) {
         lossSum += batch.weight(row) * Evaluator.lossOf(workspace.model(), batch, outputs, row);

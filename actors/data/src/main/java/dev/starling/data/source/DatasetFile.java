@@ -54,7 +54,12 @@ final class DatasetFile {
    * @param lossBatch see {@link DatasetReference}; null unless the task is custom
    */
   private record Header(
-      int train, int validation, int test, List<String> classes, Boolean augmented, Integer lossBatch) {
+      int train,
+      int validation,
+      int test,
+      List<String> classes,
+      Boolean augmented,
+      Integer lossBatch) {
     int rows() {
       return train + validation + test;
     }
@@ -179,7 +184,8 @@ final class DatasetFile {
     if (header.classes.size() == 1) {
       throw source.refused("all labels are the same, but classification needs two classes");
     }
-    return new DataSchema(COLUMNS, isCustom() ? Target.CUSTOM : Target.ofClasses("", header.classes));
+    return new DataSchema(
+        COLUMNS, isCustom() ? Target.CUSTOM : Target.ofClasses("", header.classes));
   }
 
   private boolean isCustom() {
@@ -225,7 +231,12 @@ final class DatasetFile {
       features[2 * i + DatasetReference.ROW_FEATURE] = rows[i];
     }
     return new DataSet(source.path().getFileName() + set, 2, classes.size(), features, targets)
-        .withDataset(new DatasetReference(source.path().toAbsolutePath(), target != null, classes, isCustom() ? header.lossBatch : 0));
+        .withDataset(
+            new DatasetReference(
+                source.path().toAbsolutePath(),
+                target != null,
+                classes,
+                isCustom() ? header.lossBatch : 0));
   }
 
   private boolean hasLabel(int row) {

@@ -40,7 +40,8 @@ public final class Predictor implements AutoCloseable {
 
   /**
    * @param theta the parameters, which are copied
-   * @throws DataException if a custom model's number of outputs does not match its data's classes, or if the task is custom
+   * @throws DataException if a custom model's number of outputs does not match its data's classes,
+   *     or if the task is custom
    */
   public Predictor(ModelDescription description, float[] theta) {
     if (description.data().target().isCustom()) {

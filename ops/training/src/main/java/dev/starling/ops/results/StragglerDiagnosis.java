@@ -53,7 +53,7 @@ final class StragglerDiagnosis {
         Math.min(
             firstFinished.loss().median(), scored.get(Math.max(0, finishedAt - 1)).loss().median());
     if (firstFinished.updatesMin() >= MAX_PROGRESS * limit
-        || endLoss <= RISEN_LOSS_FACTOR * startLoss) {
+        || endLoss - startLoss <= (RISEN_LOSS_FACTOR - 1) * Math.abs(startLoss)) {
       return Optional.empty();
     }
     return Optional.of(

@@ -421,7 +421,11 @@ public final class TrainingRun {
     if (run.limits().untilAccuracy() > 0 && assembly.data().train().classes() == 0) {
       throw new IllegalArgumentException(
           "run.until is a target accuracy, but %s is %s: use --updates"
-                  .formatted(SourceSpec.displayName(run.data().source().text()), assembly.data().train().hasCustomTask() ? "for a custom task" : "a regression data set")
+                  .formatted(
+                      SourceSpec.displayName(run.data().source().text()),
+                      assembly.data().train().hasCustomTask()
+                          ? "for a custom task"
+                          : "a regression data set")
               + " or --seconds");
     }
   }
