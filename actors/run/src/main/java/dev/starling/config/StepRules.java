@@ -8,6 +8,7 @@ import static dev.starling.keys.Keys.MODEL;
 import static dev.starling.keys.Keys.MOMENTUM;
 import static dev.starling.keys.Keys.OPTIMIZER;
 import static dev.starling.keys.Keys.PLACEMENT;
+import static dev.starling.keys.Keys.SCHEDULE;
 import static dev.starling.keys.Keys.SOURCE;
 import static dev.starling.keys.Keys.SPLIT;
 import static dev.starling.keys.Keys.STEP_SIZE;
@@ -50,7 +51,7 @@ final class StepRules {
               .reads(SOURCE, MODEL, FROM, ALGORITHM)
               .reads(OPTIMIZER, MOMENTUM, BATCH, DP_EPSILON)
               .reads(LinearSiteRules.KEYS),
-          Rule.of(WARMUP, StepRules::warmup).reads(UPDATES),
+          Rule.of(WARMUP, StepRules::warmup).reads(UPDATES, SCHEDULE),
           Rule.of(MOMENTUM, StepRules::momentum).reads(SPLIT, PLACEMENT, ALGORITHM, OPTIMIZER),
           Rule.of(WEIGHT_DECAY, StepRules::weightDecay)
               .reads(SOURCE, SPLIT, PLACEMENT, MODEL)
@@ -197,7 +198,7 @@ final class StepRules {
    */
   private static Choice<Integer> warmup(Inputs in) {
     long updates = in.get(UPDATES);
-    return updates > 0 && updates / 10 < StepSchedule.COSINE_WARMUP_UPDATES
+    return in.is(SCHEDULE, "warmup-cosine") && updates > 0 && updates / 10 < StepSchedule.COSINE_WARMUP_UPDATES
         ? Choice.of((int) Math.max(1, updates / 10), "a tenth of the run")
         : Choice.of(StepSchedule.COSINE_WARMUP_UPDATES, "the default");
   }

@@ -430,16 +430,6 @@ public final class Keys {
           .auto(
               "0", "0 for sgd, and for adam with anchored-gossip on non-IID partitions; else 0.9");
 
-  public static final Key<Double> BETA2 =
-      number("steps.beta2", "0.999", "[0, 1)")
-          .help("β₂ of Adam, the decay of its mean of the squared gradients.");
-
-  public static final Key<Double> GRADIENT_CLIP =
-      number("steps.clip-norm", "0", "[0, inf)")
-          .help(
-              "Gradient clipping: the Euclidean norm to which a longer gradient is scaled; 0 for none.",
-              "Applies to every model and optimizer, as clip_grad_norm_ does before each step. Each pipeline stage clips its own part.");
-
   public static final Key<Double> WEIGHT_DECAY =
       number("steps.weight-decay", "auto", "[0, inf)")
           .help(
@@ -455,6 +445,16 @@ public final class Keys {
                   + " target, the decay is 10 u times that, but an mlp with adam keeps m. For a linear model on"
                   + " sparse rows of mean squared norm q, sgd and momentum take q/(10 n). These formulas do not"
                   + " apply with run.from or data.placement = local");
+
+  public static final Key<Double> BETA2 =
+      number("steps.beta2", "0.999", "[0, 1)")
+          .help("β₂ of Adam, the decay of its mean of the squared gradients.");
+
+  public static final Key<Double> GRADIENT_CLIP =
+      number("steps.clip-norm", "0", "[0, inf)")
+          .help(
+              "Gradient clipping: the Euclidean norm to which a longer gradient is scaled; 0 for none.",
+              "Applies to every model and optimizer, as clip_grad_norm_ does before each step. Each pipeline stage clips its own part.");
 
   public static final Key<Boolean> ATOMIC =
       flag("steps.atomic", false)

@@ -59,9 +59,9 @@ public record PlateauRule(double stepsPerEpoch, int stepsPerUpdate) {
     double windowStart = (1 - WINDOW) * updates;
     double epochs = WINDOW * steps / Math.max(MIN_STEPS, stepsPerEpoch);
     double before = lowestLossUpTo(curve, windowStart);
+    double factor = 1 + MIN_GAIN_PER_EPOCH * epochs;
     // The loss of a custom task may be negative.
-    double gain = Math.abs(before) * (1 - 1 / (1 + MIN_GAIN_PER_EPOCH * epochs));
-    double required = before - gain - MIN_ABSOLUTE_GAIN;
+    double required = Math.min(before / factor, before * factor) - MIN_ABSOLUTE_GAIN;
     if (steps < MIN_STEPS
         || curve.stream().filter(point -> point.updates() > windowStart).count() < MIN_VALIDATIONS
         || lowestLossUpTo(curve, (double) updates) < required

@@ -132,7 +132,7 @@ class StepRulesTest {
   @CsvSource(
       delimiter = '§',
       value = {
-        "steps.optimizer=adm § steps.optimizer = adm: must be one of sgd, momentum, adam",
+        "steps.optimizer=adm § steps.optimizer = adm: must be one of sgd, momentum, adam, torch",
         "data.source=csv:my.csv?target=y&=y § data.source: data 'csv:my.csv?target=y&=y': '=y' is not an "
             + "option; the syntax is ?name=value&name=value",
         "steps.size=big § steps.size = big: must be a number, such as 0.3",
