@@ -198,7 +198,9 @@ final class StepRules {
    */
   private static Choice<Integer> warmup(Inputs in) {
     long updates = in.get(UPDATES);
-    return in.is(SCHEDULE, "warmup-cosine") && updates > 0 && updates / 10 < StepSchedule.COSINE_WARMUP_UPDATES
+    return in.is(SCHEDULE, "warmup-cosine")
+            && updates > 0
+            && updates / 10 < StepSchedule.COSINE_WARMUP_UPDATES
         ? Choice.of((int) Math.max(1, updates / 10), "a tenth of the run")
         : Choice.of(StepSchedule.COSINE_WARMUP_UPDATES, "the default");
   }
