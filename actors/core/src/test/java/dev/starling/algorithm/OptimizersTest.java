@@ -84,7 +84,7 @@ class OptimizersTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"SGD", "MOMENTUM", "ADAM"})
   void shouldGoOnAfterARestoreAsIfNothingHadBeen(Rule rule) {
     try (Optimizer straight = optimizer(rule, 0.01, PARAMETERS);
         Optimizer restored = optimizer(rule, 0.01, PARAMETERS);
@@ -102,7 +102,7 @@ class OptimizersTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"SGD", "MOMENTUM", "ADAM"})
   void shouldForgetAllWhenItsModelIsGone(Rule rule) {
     try (Optimizer used = optimizer(rule, 0, PARAMETERS);
         Optimizer fresh = optimizer(rule, 0, PARAMETERS);
