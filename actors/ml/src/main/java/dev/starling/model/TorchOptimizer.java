@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
  * thread.
  */
 public final class TorchOptimizer implements Optimizer {
-  /** As in the worker. */
+  /** The ordinals are the numbers of the actions in {@code optimizers.py}. */
   private enum Action {
     DESCRIBE,
     STEP,

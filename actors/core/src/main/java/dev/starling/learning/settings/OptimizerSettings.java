@@ -72,7 +72,7 @@ public record OptimizerSettings(
     ADAM,
     /** The optimizer that a PyTorch model names, which gets the initial learning rate. */
     TORCH,
-    /** The same if no rate is stated. The schedule's rate then only serves as a unit. */
+    /** The model's optimizer if no rate is stated. The schedule's rate is then only a unit. */
     TORCH_WITH_OWN_RATE;
 
     public boolean isTorch() {
