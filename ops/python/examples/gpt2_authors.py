@@ -1,9 +1,9 @@
 """Sweeps the staleness target of a small GPT-2 with a learner per author. Pass a folder with a text file for each."""
+import math
 import sys
 from pathlib import Path
 from typing import Any
 
-import numpy
 import torch
 from transformers import GPT2Config, GPT2LMHeadModel, get_cosine_schedule_with_warmup
 
@@ -32,14 +32,11 @@ def adamw(model: torch.nn.Module, steps: int, lr: float = 0.003) -> tuple[Any, A
 
 if __name__ == "__main__":
     updates, seeds = map(int, sys.argv[2:] or (500, 3))
-    summary = starling.experiment(
+    starling.experiment(
         data=read(sys.argv[1]), split="by:author", model=gpt2, optimizer=adamw, out="runs/gpt2-authors",
-        claim="Staleness raises the perplexity.", refuted_by="Equal losses at all targets.", engine="learners",
-        measure=["mean-loss", "staleness"], against="staleness", seeds=seeds,
+        claim="Staleness raises the perplexity.", refuted_by="Equal perplexities at all targets.", engine="learners",
+        metrics={"perplexity:min": lambda loss: math.exp(loss)}, measure=["mean-perplexity", "staleness"],
+        against="staleness", seeds=seeds,
         sweep={"gossip.staleness-target": [1, 4], "run.updates": updates, "algorithm.name": "anchored-gossip",
-               "steps": {"batch": 8, "clip-norm": 1}}).summary
-    means = summary.pivot(index="gossip_staleness_target", columns="figure", values="mean")
-    means["perplexity"] = numpy.exp(means["mean-loss"])
-    print(means)
-    axes = means.plot("staleness", "perplexity", marker="o", legend=False, ylabel="test perplexity per byte")
-    axes.figure.savefig("gpt2-authors.png", dpi=200)
+               "steps": {"batch": 8, "clip-norm": 1}})
+    print("The plot is runs/gpt2-authors/gpt2-authors.png")

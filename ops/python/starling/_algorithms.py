@@ -34,7 +34,7 @@ class Metric:
     """Declares a quantity that an algorithm records, as an attribute of its class.
 
     `message_age = Metric("age")` lets an experiment measure `message-age`. The result is the mean of the values that
-    all learners record after the burn-in.
+    all learners record after the burn-in. The metric also has a curve, with the mean since the previous evaluation.
 
     Args:
         title: the label of an axis, with the unit.
@@ -92,7 +92,7 @@ class AlgorithmContext:
         return self._new_vector()
 
     def record(self, metric: Metric, value: float) -> None:
-        """Records one value of a metric of the class. Only experiments keep the values, and they skip NaN."""
+        """Records one value of a metric of the class. NaN is skipped."""
         self._record(metric, float(value))
 
 

@@ -10,13 +10,15 @@ import signal
 import subprocess
 import sys
 from pathlib import Path
-from typing import Callable, Sequence
+from typing import Any, Callable, Sequence
 
 from ._errors import StarlingError
 from ._launcher import find_installation
 from ._node import OWN_GROUP
 
 PREFIX = "starling: "
+# As in Java's EvaluationLines.
+EVALUATIONS_VARIABLE, EVALUATION_PREFIX = "STARLING_PRINT_EVALUATIONS", "starling-evaluation "
 KEPT_LINES = 200
 LINES_OF_A_CRASH = 10
 # The last line of a command that has written a directory.
@@ -33,31 +35,38 @@ for number in signal.SIGHUP, signal.SIGINT, signal.SIGPIPE:
 os.execv(sys.argv[1], sys.argv[1:])"""
 
 
-def run_command(command: str, arguments: Sequence[str],
-                on_results: Callable[[Path], None] | None = None) -> Path | None:
+def run_command(command: str, arguments: Sequence[str], on_results: Callable[[Path], None] | None = None,
+                on_evaluation: Callable[[dict[str, Any]], Any] | None = None) -> Path | None:
     """Returns the directory of the results, or None if the command has written none, as in a dry run.
 
     Args:
         on_results: called with that directory, also if the command has failed or was interrupted.
+        on_evaluation: if it raises an exception, that stops the command as Ctrl-C does.
     """
+    variables = environment() | ({EVALUATIONS_VARIABLE: "1"} if on_evaluation else {})
     words = [sys.executable, "-ISc", WITH_DEFAULT_SIGNALS,
              "/bin/sh", "-c", HANG_UP_WITH_PARENT, "starling", find_installation(command), command, *arguments]
     # The command gets each Ctrl-C only from here, because a second one makes it exit without results.
     process = subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                               env=environment(), encoding="utf-8", errors="replace", **OWN_GROUP)
+                               env=variables, encoding="utf-8", errors="replace", **OWN_GROUP)
     shown = process.stdout
     assert process.stdin and shown
     lines: collections.deque[str] = collections.deque(maxlen=KEPT_LINES)
-    interruption = None
+    interruption: BaseException | None = None
     with process.stdin, shown:
         while process.returncode is None:
             try:
                 for line in shown:
-                    lines.append(line.rstrip("\n"))
+                    if on_evaluation and EVALUATION_PREFIX in line:
+                        # The user's code may have printed the beginning of a line.
+                        line, _, evaluation = line.partition(EVALUATION_PREFIX)
+                        if not interruption:
+                            on_evaluation(json.loads(evaluation))
+                    lines += line.splitlines()
                     # Not by inheritance, because a notebook shows only what is written to sys.stderr.
                     print(line, end="", file=sys.stderr, flush=True)
                 process.wait()
-            except KeyboardInterrupt as error:
+            except BaseException as error:
                 interruption = error
                 with contextlib.suppress(ProcessLookupError):
                     os.killpg(process.pid, signal.SIGINT)

@@ -21,7 +21,7 @@ PYTHON = "python:"
 # The key of each option that takes an object, or belongs with one.
 KEYS = {"model": "run.model", "algorithm": "algorithm.name", "split": "data.split", "partition": "data.split",
         "data": "data.source", "validation": "data.validation", "test": "data.test", "task": "data.task"}
-MODEL_OPTIONS = ("loss", "device", "autocast", "shape", "batch_norm")
+MODEL_OPTIONS = ("loss", "device", "autocast", "shape", "batch_norm", "metrics")
 CUSTOM = "custom"
 # Of steps.batch, and of the samples that Java evaluates at a time.
 DEFAULT_BATCH, MAX_LOSS_BATCH = 32, 256
@@ -128,13 +128,21 @@ class Objects:
         if isinstance(options.get("shape"), (tuple, list)):
             options["shape"] = "x".join(map(str, options["shape"]))
         loss, optimizer = options.get("loss"), options.get("optimizer")
+        metrics = _named_metrics(options.pop("metrics", ()))
         if isinstance(model, str):
+            if wrong := [each for each in metrics.values() if not isinstance(each, str)]:
+                raise wrong_argument("metrics", wrong[0], f"the names of metrics in the file of {model}")
             if loss is not None and not isinstance(loss, str):
                 raise wrong_argument("loss", loss, f"the name of a function in the file of {model}")
             if optimizer is not None:
                 raise wrong_argument("optimizer", optimizer, f"a name, or the option {model}?optimizer=NAME")
         else:
-            objects = {name_of(model): self._with_features(model)}
+            if wrong := [each for each in metrics.values() if isinstance(each, (str, type)) or not (
+                    callable(each) or hasattr(each, "compute"))]:
+                raise wrong_argument("metrics", wrong[0], "functions of the outputs and the targets, or TorchMetrics "
+                                     "objects")
+            by_name = {name.partition(":")[0]: each for name, each in metrics.items()}
+            objects = {name_of(model) + "_model" * (name_of(model) in by_name): self._with_features(model), **by_name}
             if loss is not None:
                 if not callable(loss) or isinstance(loss, type):
                     raise wrong_argument("loss", loss, "a function of the outputs and the targets, such as "
@@ -144,9 +152,12 @@ class Objects:
             if optimizer is not None:
                 options["optimizer"] = name_of(optimizer) + "_optimizer" * (name_of(optimizer) in objects)
                 objects[options["optimizer"]] = optimizer
-            model = self._code(objects, "' or '".join([argument, *sorted(options.keys() & {"loss", "optimizer"})]))
+            code = sorted(self._model_options.keys() & {"loss", "metrics", "optimizer"})
+            model = self._code(objects, "' or '".join([argument, *code]))
+        if metrics:
+            options["metrics"] = ",".join(metrics)
         for name, value in options.items():
-            if not re.fullmatch(r"[\w:]+", str(value)):
+            if not re.fullmatch(r"[\w:,]+" if name == "metrics" else r"[\w:]+", str(value)):
                 raise ValueError(f"'{name.replace('-', '_')}' must be a name, was {value!r}")
             model += f"{'&' if '?' in model else '?'}{name}={value}"
         return model
@@ -171,6 +182,25 @@ class Objects:
 def name_of(value: Any) -> str:
     """Returns the name of a function or a class, or else that of the object's class."""
     return re.sub(r"\W", "", getattr(value, "__name__", type(value).__name__))
+
+
+def _named_metrics(given: Any) -> dict[str, Any]:
+    """Returns the metrics by their entries in the model's option, such as `psnr:max`."""
+    if hasattr(given, "items"):  # A dict, or a MetricCollection.
+        pairs = list(given.items())
+    else:
+        listed = given.split(",") if isinstance(given, str) else given if isinstance(given, (list, tuple)) else [given]
+        pairs = [(each if isinstance(each, str) else name_of(each), each) for each in listed]
+    named = {}
+    for name, metric in pairs:
+        if not re.fullmatch(r"[A-Za-z]\w*(:max|:min)?", str(name), re.ASCII):
+            raise ValueError(f"'metrics' has the name {name!r}: use letters, digits and underscores, and optionally "
+                             ":max or :min, as in {'macro_f1:max': f1}")
+        direction = {True: ":max", False: ":min", None: ""}[getattr(metric, "higher_is_better", None)]
+        named[name + direction * (":" not in name)] = metric
+    if len({name.partition(":")[0] for name in named}) < len(pairs):
+        raise ValueError("'metrics' has two entries of one name: pass a dict that names each")
+    return named
 
 
 def reads_dataset(saved: Mapping[str, Any]) -> bool:

@@ -7,7 +7,7 @@ from typing import Any, Mapping
 
 from ._command import run_command
 from ._errors import StarlingError
-from ._keywords import arguments, assignments, hocon, path_argument, plain
+from ._keywords import arguments, assignments, hocon, path_argument, plain, wrong_argument
 from ._labels import save_classes, save_coding, save_labels
 from ._launcher import find_installation
 from ._objects import KEYS, Objects, name_of
@@ -40,6 +40,9 @@ def train(data: Any = None, **options: Any) -> Run:
             the targets, and `shape` a tuple.
         optimizer: also a class of `torch.optim`, or a function that makes
             [optimizers and schedulers](own-models.md#your-own-optimizer) for such a model.
+        metrics: [metrics of your own](own-models.md#your-own-metrics) for such a model: a dict of functions or
+            TorchMetrics objects by name, a list of them, or one.
+        callback: a function that gets each evaluation during the run, as a dict with a row of `metrics.csv`.
         collate_fn: makes a batch of a list of the `Dataset`'s samples, as in a `DataLoader`.
         algorithm: also a subclass of one of the algorithm classes.
         split: also a list of indices into `data` per learner, or a dict of them. Its keys are sorted, by value if all
@@ -88,7 +91,8 @@ def experiment(source: str | os.PathLike[str] | None = None, *, data: Any = None
         source: the name of a bundled experiment, or an experiment file. Without one, the keys among `options` are the
             whole experiment, and are saved as a file in the directory `out`, which is then required.
         data: as in `starling.train`, for the key `data.source` of the sweep. So are `test`, `validation`, `task`,
-            `split`, `model` with its options, and `algorithm` among `options`.
+            `split`, `model` with its options, and `algorithm` among `options`. The dict that a `callback` gets also has
+            the run's keys under `settings`.
         options: the command's options, such as `out`, `seeds`, and `jvms=4` or `cluster="10.0.0.1"` for real time,
             and the keys of an experiment file, which override those of `source`: `measure=["staleness"]`,
             `sweep={"run.learners": [8, 16]}`, `arms=[{"label": ...}, ...]`. Sweeps and arms take Python objects
@@ -101,7 +105,7 @@ def experiment(source: str | os.PathLike[str] | None = None, *, data: Any = None
         raise TypeError("experiment needs the name or file of an experiment, or else its keys and the directory 'out'")
     if isinstance(options.get("arms"), (list, tuple)):
         options["arms"] = [_arm(arm) if isinstance(arm, Mapping) else arm for arm in options["arms"]]
-    folder = _data_folder(options)
+    folder, callback = _data_folder(options), _callback(options)
     options = Objects({"data": data, **options}, folder).arguments
     given = {name: options.pop(name) for name in list(options) if name in EXPERIMENT_OPTIONS}
     keys = {f"sweep.{_key(name, value)}" if name in KEYS else name: value
@@ -109,7 +113,7 @@ def experiment(source: str | os.PathLike[str] | None = None, *, data: Any = None
     if source is None:
         source, keys = _write_experiment(keys, Path(given["out"])), {}
     words = [*assignments(keys), *arguments(given, folder), "--", os.fspath(source)]
-    return Experiment(run_command("experiment", words))
+    return Experiment(run_command("experiment", words, on_evaluation=callback))
 
 
 def _arm(arm: Mapping[str, Any]) -> dict[str, Any]:
@@ -126,11 +130,11 @@ def _key(name: str, value: Any) -> str:
     return name if isinstance(value, Mapping) and name in ("algorithm", "data") else KEYS.get(name, name)
 
 
-def _run(command: str, options: Mapping[str, Any]) -> Run:
+def _run(command: str, options: dict[str, Any]) -> Run:
     _require_command(command)
     start = options.get("from_", options.get("from"))
     saved = {} if start is None else description(path_argument("from_", start).absolute())
-    folder = _data_folder(options)
+    folder, callback = _data_folder(options), _callback(options)
     objects = Objects(options, folder, saved)
 
     def on_results(directory: Path) -> None:
@@ -140,8 +144,19 @@ def _run(command: str, options: Mapping[str, Any]) -> Run:
         else:
             save_labels(objects.arguments.get("data"), directory)
 
-    directory = run_command(command, arguments(objects.arguments, folder, untimed(saved)), on_results)
+    directory = run_command(command, arguments(objects.arguments, folder, untimed(saved)), on_results, callback)
     return Run(directory, trust_code=objects.has_model or bool(options.get("trust_code") or options.get("detach")))
+
+
+def _callback(options: dict[str, Any]) -> Any:
+    """Removes that option, which stays in this process."""
+    callback = options.pop("callback", None)
+    if callback is not None and not callable(callback):
+        raise wrong_argument("callback", callback, "a function that takes a dict")
+    for name in ("detach", "sites"):
+        if callback is not None and options.get(name):
+            raise TypeError(f"'callback' cannot be combined with '{name}', under which this process sees no evaluation")
+    return callback
 
 
 def _require_command(command: str) -> None:

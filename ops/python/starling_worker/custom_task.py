@@ -58,6 +58,21 @@ class CustomTask:
             raise Refusal(f"the loss must return a tensor, but returned {type(loss).__name__}")
         return output, loss.mean()
 
+    def metric_arguments(self, output: Any, batch: Any) -> tuple[Any, Any]:
+        """Returns the output without a loss that the module has computed, and the target."""
+        if isinstance(output, Mapping):
+            rest = [output["logits"]] if "logits" in output else [output[key] for key in output if key != "loss"]
+        else:
+            rest = list(output) if isinstance(output, (tuple, list)) else [output]
+            rest = rest[1:] if self._instance.loss is None else rest
+        if not rest:
+            raise Refusal(f"{self._name} returns only its loss, but a metric needs its output: return (loss, output),"
+                          " or give the metric no parameter but loss")
+        if isinstance(batch, Mapping):
+            return rest[0], batch["labels"] if "labels" in batch else {
+                key: value for key, value in batch.items() if isinstance(value, Tensor)}
+        return rest[0], batch[-1] if isinstance(batch, (tuple, list)) else batch
+
     def _keywords(self, batch: Mapping[str, Any]) -> dict[str, Any]:
         """Texts, such as the name of a client, reach only a parameter of their name."""
         declared = self._signature.parameters

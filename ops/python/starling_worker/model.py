@@ -24,6 +24,7 @@ from . import device as devices
 from .check import Check
 from .dataset import Samples
 from .instance import Instance, Recipe
+from .metrics import MetricsPass
 from .objective import Batch
 from .optimizers import LearnerOptimizers
 from .prefetch import Prefetcher, Reader
@@ -62,6 +63,7 @@ class Session(BaseSession):
         self._prefetcher = Prefetcher(self._open_reader)
         self._undo.callback(lambda: self._prefetcher.close())
         self._has_trained = False
+        self._metrics: MetricsPass | None = None
 
     def build(self, argument: bytes) -> str:
         """Makes the module, and returns a line for each tensor in θ."""
@@ -195,12 +197,26 @@ class Session(BaseSession):
         """Also writes the targets that came with the inputs, because a Dataset may draw them."""
         rows = _REQUEST.unpack(request)[2]
         try:
-            predictions, batch = self._replica.predict(lambda: self._batch(rows, False))
+            predictions, batch = self._replica.predict(lambda: self._batch(rows, False), self._metrics)
         except Repeat:
             return None
         self._predictions[:rows].copy_(predictions)
         self._rows(rows)[1].copy_(batch.targets)
         return _DONE
+
+    def begin_metrics(self, names: bytes) -> None:
+        """Lets the following calls of `predict` feed these metrics."""
+        self._metrics = MetricsPass({name: code.defined(name) for name in texts(names)}, self._recipe.device)
+
+    def end_metrics(self, request: bytes) -> bytes | None:
+        """Gets the set's rows and its loss. Returns nothing if a worker that has died saw some of the rows."""
+        rows, loss = struct.unpack(">id", request)
+        metrics, self._metrics = self._metrics, None
+        if metrics is None or metrics.rows != rows:
+            return None
+        self._recipe.seed(0)
+        with torch.no_grad():
+            return b"".join(map(_LOSS.pack, metrics.values(loss)))
 
     def state_dict(self, _: bytes) -> bytes:
         file = io.BytesIO()

@@ -120,6 +120,15 @@ class Objective:
             scores = scores.clamp_min(_TINY)
         return (scores / scores.sum(1, keepdim=True) if are_probabilities else scores.softmax(1))[:, :self._classes]
 
+    def metric_arguments(self, output: Any, scores: Tensor, batch: Batch) -> tuple[Any, Any]:
+        """Returns the output and the target that a user's metric gets."""
+        if batch.is_custom:
+            return self._custom_task.metric_arguments(output, *batch.inputs)
+        scores, targets = scores.float()[:, :max(1, self._classes)].squeeze(1), batch.targets
+        if batch.is_labelled is not None:
+            scores, targets = scores[batch.is_labelled], targets[batch.is_labelled]
+        return scores, targets.long() if self._classes else targets
+
     def loss(self, output: Any, scores: Tensor, batch: Batch, are_probabilities: bool) -> Tensor:
         """Returns the mean loss. `are_probabilities` matters only to the standard loss."""
         if batch.is_custom:

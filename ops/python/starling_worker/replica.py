@@ -12,6 +12,7 @@ from torch.utils._pytree import tree_flatten
 
 from . import Refusal
 from .instance import Instance, Recipe
+from .metrics import MetricsPass
 from .objective import Batch, Objective
 from .state import Changes, Contents, ModuleState
 from .tensors import MAX_ENCODED_BYTES, ModuleTensors
@@ -121,29 +122,32 @@ class Replica:
                               " with integers or huge values can be saved: make it a float32 buffer, or register it"
                               " with persistent=False")
 
-    def predict(self, read: Callable[[], Batch]) -> tuple[Tensor, Batch]:
+    def predict(self, read: Callable[[], Batch], metrics: MetricsPass | None = None) -> tuple[Tensor, Batch]:
         """Returns the predictions at θ, and the batch that they are for."""
-        scores, batch = self.scores(read)
+        scores, batch = self.scores(read, metrics)
         return self.objective.predictions(scores, self.returns_probabilities.get(False, False)), batch
 
-    def scores(self, read: Callable[[], Batch]) -> tuple[Tensor, Batch]:
+    def scores(self, read: Callable[[], Batch], metrics: MetricsPass | None = None) -> tuple[Tensor, Batch]:
         """Like `predict`, with the module's own outputs."""
         self.recipe.seed(0)
         batch = read()
         if self._learners and self._batches >= self._next_comparison:
             self._require_complete_state_dict(batch)
             self._next_comparison = 2 * self._batches
-        return self._evaluate(batch, {}), batch
+        return self._evaluate(batch, {}, metrics), batch
 
-    def _evaluate(self, batch: Batch, changes: Changes) -> Tensor:
+    def _evaluate(self, batch: Batch, changes: Changes, metrics: MetricsPass | None = None) -> Tensor:
         self._state.put(changes)
         with self._in_mode(lambda: self.instance.set_training(False)), torch.no_grad():
             try:
-                # The output may be a view of θ.
-                return self._forward(batch, False)[1].clone()
+                output, scores = self._forward(batch, False)
             except RuntimeError as error:
                 self._try_other_layout(error)
                 raise
+            if metrics is not None:
+                metrics.add(len(scores), lambda: self.objective.metric_arguments(output, scores, batch))
+            # The output may be a view of θ.
+            return scores.clone()
 
     def _require_complete_state_dict(self, batch: Batch) -> None:
         """Refuses a module whose predictions depend on what its training has changed outside θ."""

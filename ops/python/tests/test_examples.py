@@ -12,6 +12,8 @@ import numpy as np
 import pytest
 from support import TIMEOUT_SECONDS
 
+import starling
+
 EXAMPLES = Path(__file__).parents[1] / "examples"
 
 
@@ -38,15 +40,15 @@ def test_the_resnet_learns(example, group):
 
 
 def test_the_gpt_2_of_several_authors_learns_and_is_plotted(example, tmp_path, monkeypatch):
-    for package in ("transformers", "matplotlib", "cloudpickle"):
+    for package in ("transformers", "cloudpickle", "pandas"):
         pytest.importorskip(package)
     for name in ("execmodel", "specialnames", "types"):
         (tmp_path / f"{name}.txt").write_text(topics[name][:3000])
     monkeypatch.chdir(tmp_path)
-    last_rows = example("gpt2_authors.py", ".", "30", "1").splitlines()[-2:]
+    plot = Path(example("gpt2_authors.py", ".", "30", "1").split()[-1])
     # Guessing a byte has a perplexity of 256.
-    assert [float(row.split()[-1]) < 64 for row in last_rows] == [True, True]
-    assert (tmp_path / "gpt2-authors.png").exists()
+    assert (starling.Experiment(plot.parent).rows.mean_perplexity < 64).tolist() == [True, True]
+    assert plot.exists()
 
 
 def test_the_cifar_benchmark_prints_its_accuracy_beside_the_published_one(tmp_path, monkeypatch, capsys):

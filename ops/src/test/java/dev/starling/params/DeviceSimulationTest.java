@@ -9,7 +9,8 @@ import dev.starling.config.RunConfig;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounter;
-import dev.starling.measure.LearnerScore;
+import dev.starling.measure.ScoredModels;
+import dev.starling.model.Evaluation;
 import dev.starling.model.Models;
 import dev.starling.model.TorchModel;
 import dev.starling.python.PythonWorker;
@@ -254,7 +255,7 @@ class DeviceSimulationTest {
     }
 
     @Override
-    public void onScored(VirtualCluster cluster, List<LearnerScore> scores) {
+    public void onScored(VirtualCluster cluster, ScoredModels scored, Evaluation ofMean) {
       traffic = device == null ? null : device.traffic();
     }
 

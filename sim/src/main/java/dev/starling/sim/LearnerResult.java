@@ -35,7 +35,6 @@ public record LearnerResult(
 
   /** Returns one of this learner's evaluations in the form that both hosts report. */
   LearnerScore score(Evaluation evaluation, ValidationPoint best) {
-    return new LearnerScore(
-        learner, updates, evaluation.loss(), evaluation.accuracy(), hasDiverged(), passDelay, best);
+    return new LearnerScore(learner, updates, evaluation, hasDiverged(), passDelay, best);
   }
 }

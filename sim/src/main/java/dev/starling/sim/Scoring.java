@@ -7,6 +7,7 @@ import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.ModelDistance;
 import dev.starling.measure.ScoredModels;
+import dev.starling.measure.ValidationPoint;
 import dev.starling.model.Evaluation;
 import dev.starling.random.RandomStream;
 import dev.starling.run.AnnealQuorum;
@@ -60,7 +61,7 @@ final class Scoring {
       cluster.host(id).validateOn(assembly, workspace);
     }
     scored = draw(cluster.size(), selectsByRows ? cluster.size() : most, run.seed());
-    boolean decidesResult = BestModel.isKeptIn(run) || run.limits().untilAccuracy() > 0;
+    boolean decidesResult = BestModel.isKeptIn(run) || run.limits().until().isPresent();
     stepsPerEvaluation =
         run.measuring().limitsEvaluation() && !decidesResult
             ? (long) scored.length * assembly.data().validation().size() / run.steps().batch()
@@ -95,18 +96,15 @@ final class Scoring {
     return cluster.counters().get(LearnerCounter.STEPS) >= dueSteps;
   }
 
-  /** Evaluates the current models. Diverged learners, and those without a model, score NaN. */
-  ScoredModels score() {
+  /**
+   * Evaluates the current models. Diverged learners, and those without a model, score NaN.
+   *
+   * @param disagreement is given the models that have a score
+   */
+  ScoredModels score(ModelDistance disagreement) {
     long steps = cluster.counters().get(LearnerCounter.STEPS);
     long interval = Math.min(steps / 2, TRAINED_PER_SCORED * stepsPerEvaluation);
     dueSteps = stepsPerEvaluation == 0 ? 0 : steps + Math.max(stepsPerEvaluation, interval);
-    try (ModelDistance disagreement =
-        workspace.create(() -> new ModelDistance(workspace.parameters()))) {
-      return score(disagreement);
-    }
-  }
-
-  private ScoredModels score(ModelDistance disagreement) {
     List<LearnerScore> scores = new ArrayList<>();
     for (int id : scored) {
       Learner learner = cluster.learner(id);
@@ -114,19 +112,20 @@ final class Scoring {
         continue;
       }
       boolean isDiverged = learner.state() == LearnerState.QUARANTINED;
-      Evaluation evaluation = new Evaluation(Double.NaN, Double.NaN, 0);
+      Evaluation evaluation = Evaluation.NONE;
       if (!isDiverged && learner.state() != LearnerState.AWAITING_MODEL) {
         evaluation = workspace.evaluate(models.of(learner), assembly.data().validation());
         disagreement.add(models.of(learner));
-        cluster.host(id).onEvaluated(evaluation);
+        evaluation = cluster.host(id).onEvaluated(evaluation);
       }
       scores.add(
           new LearnerScore(
               id,
               learner.updatesMade(),
-              evaluation.loss(),
-              evaluation.accuracy(),
-              isDiverged || evaluation.hasDiverged()));
+              evaluation,
+              isDiverged || evaluation.hasDiverged(),
+              Double.NaN,
+              ValidationPoint.NONE));
     }
     return new ScoredModels(scores, ConsensusMoments.of(disagreement.moments()));
   }

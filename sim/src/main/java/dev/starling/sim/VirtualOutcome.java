@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.model.Evaluation;
 import dev.starling.summary.RunMeasurements;
 import java.util.List;
 
@@ -11,6 +12,7 @@ import java.util.List;
  *
  * @param metrics one row per evaluation, the last at the end of the run
  * @param learners the learners present at the end, by ascending id
+ * @param meanModel the test score of the mean of their models, if the listener has asked for it
  * @param counters sums over all learners
  * @param network the fate of all messages, including control messages
  * @param events number of events processed
@@ -21,6 +23,7 @@ public record VirtualOutcome(
     RunMeasurements measured,
     List<MetricsRow> metrics,
     List<LearnerResult> learners,
+    Evaluation meanModel,
     LearnerCounters counters,
     NetworkCounters network,
     long events,

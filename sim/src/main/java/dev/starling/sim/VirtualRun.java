@@ -144,16 +144,28 @@ public final class VirtualRun {
     }
     cluster.stop();
     scoring.restoreBestModels(exit);
-    try (ModelDistance disagreement =
-        workspace.create(() -> new ModelDistance(workspace.parameters()))) {
+    try (ModelDistance disagreement = newDistance()) {
       return outcome(exit, disagreement);
     }
   }
 
   private void evaluate() {
-    ScoredModels scored = scoring.score();
-    statistics.add(NODE, scored, assembly.data().validation().size());
-    listener.onScored(cluster, scored.scores());
+    DataSet validation = assembly.data().validation();
+    try (ModelDistance disagreement = newDistance()) {
+      ScoredModels scored = scoring.score(disagreement);
+      statistics.add(NODE, scored, validation.size());
+      listener.onScored(cluster, scored, evaluateMean(disagreement, validation));
+    }
+  }
+
+  private ModelDistance newDistance() {
+    return workspace.create(() -> new ModelDistance(workspace.parameters()));
+  }
+
+  private Evaluation evaluateMean(ModelDistance of, DataSet part) {
+    return listener.scoresMeanModel()
+        ? of.mean().map(mean -> workspace.evaluate(mean, part)).orElse(Evaluation.NONE)
+        : Evaluation.NONE;
   }
 
   /**
@@ -272,6 +284,7 @@ public final class VirtualRun {
         measured,
         metrics,
         results,
+        evaluateMean(disagreement, assembly.data().test()),
         cluster.counters(),
         cluster.network(),
         cluster.inputs(),
@@ -293,7 +306,7 @@ public final class VirtualRun {
 
   private Evaluation evaluate(Learner learner, LearnerState state, DataSet part) {
     return state == LearnerState.AWAITING_MODEL
-        ? new Evaluation(Double.NaN, Double.NaN, 0)
+        ? Evaluation.NONE
         : workspace.evaluate(models.of(learner), part);
   }
 

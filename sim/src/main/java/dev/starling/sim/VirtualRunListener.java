@@ -3,7 +3,9 @@ package dev.starling.sim;
 import dev.starling.learning.Learner;
 import dev.starling.measure.LastLearners;
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.ScoredModels;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.model.Evaluation;
 import dev.starling.params.ParameterVector;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -27,7 +29,12 @@ public interface VirtualRunListener {
   default void onLateGrid(VirtualCluster cluster) {}
 
   /** Called with the validation scores behind each metrics row; must only read. */
-  default void onScored(VirtualCluster cluster, List<LearnerScore> scores) {}
+  default void onScored(VirtualCluster cluster, ScoredModels scored, Evaluation ofMeanModel) {}
+
+  /** Returns whether the mean of the learners' models is to be evaluated along with them. */
+  default boolean scoresMeanModel() {
+    return false;
+  }
 
   /**
    * Called after each step of a learner; must only read.

@@ -30,17 +30,11 @@ final class SmallRuns {
   }
 
   static RunDescription of(String model, long seed, int learners, long updates) {
-    return run(
-        seed, learners, model, new RunDescription.Limits(updates, 0, 0, 0, false, false), "paced");
+    return run(seed, learners, model, RunDescription.Limits.of(updates, 0), "paced");
   }
 
   static RunDescription natural(long seed, int learners, double seconds) {
-    return run(
-        seed,
-        learners,
-        "softmax",
-        new RunDescription.Limits(0, seconds, 0, 0, false, false),
-        "natural");
+    return run(seed, learners, "softmax", RunDescription.Limits.of(0, seconds), "natural");
   }
 
   private static RunDescription run(

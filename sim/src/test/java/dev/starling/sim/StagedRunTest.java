@@ -138,7 +138,7 @@ class StagedRunTest {
             "mlp:24,24,24",
             "complete",
             true,
-            new RunDescription.Limits(UPDATES, 0, 0, 0, false, false),
+            RunDescription.Limits.of(UPDATES, 0),
             new RunDescription.Steps(
                 new UpdateSettings(1, 0, false, UpdatePace.NATURAL),
                 16,

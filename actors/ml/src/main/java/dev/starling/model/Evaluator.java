@@ -4,6 +4,7 @@ import dev.starling.data.DataSet;
 import dev.starling.params.ParameterVector;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
 
 /**
  * Evaluates a model from its predictions only, so that all models are scored by the same rule. The
@@ -36,6 +37,18 @@ public final class Evaluator {
    * @param isRanked whether to keep a classifier's predictions, which ROC curves need
    */
   public static ScoreAccumulator score(
+      Model model,
+      ParameterVector theta,
+      DataSet data,
+      Batch batch,
+      IntToDoubleFunction weights,
+      boolean isRanked) {
+    Supplier<ScoreAccumulator> pass =
+        () -> accumulate(model, theta, data, batch, weights, isRanked);
+    return model instanceof TorchModel torch ? torch.withMetrics(data.size(), pass) : pass.get();
+  }
+
+  private static ScoreAccumulator accumulate(
       Model model,
       ParameterVector theta,
       DataSet data,

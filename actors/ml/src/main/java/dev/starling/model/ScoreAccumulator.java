@@ -2,6 +2,7 @@ package dev.starling.model;
 
 import dev.starling.data.DataSet;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -19,6 +20,7 @@ public final class ScoreAccumulator {
   private int rows;
   private double weightSum;
   private double lossSum;
+  private List<MetricValue> metrics = List.of();
 
   /** By class: the weight of its rows, of the correct ones among them, and of its predictions. */
   private final double[] support;
@@ -120,10 +122,14 @@ public final class ScoreAccumulator {
     }
   }
 
-  /** Returns the mean loss and the accuracy. */
+  /** Returns the mean loss, the accuracy and the model's own metrics. */
   public Evaluation evaluation() {
     double accuracy = classifies ? Arrays.stream(correct).sum() / weightSum : Double.NaN;
-    return new Evaluation(lossSum / weightSum, accuracy, rows);
+    return new Evaluation(lossSum / weightSum, accuracy, rows, metrics);
+  }
+
+  void setMetrics(List<MetricValue> values) {
+    metrics = values;
   }
 
   /** Returns the loss of always predicting the class shares, or the mean, of the added rows. */

@@ -433,6 +433,31 @@ public final class TorchModel implements LibraryModel {
   }
 
   /**
+   * Adds the module's metrics to the scores of a pass over a set. The pass is repeated if the
+   * worker has died during it.
+   *
+   * @param pass calls {@link #predict} for each of the set's {@code rows}
+   */
+  ScoreAccumulator withMetrics(int rows, Supplier<ScoreAccumulator> pass) {
+    String[] names = spec.metrics().stream().map(Criterion::name).toArray(String[]::new);
+    if (names.length == 0) {
+      return pass.get();
+    }
+    while (true) {
+      calling(() -> worker.call("begin_metrics", names));
+      ScoreAccumulator scores = pass.get();
+      byte[] end = new byte[Integer.BYTES + Double.BYTES];
+      ByteBuffer.wrap(end).putInt(rows).putDouble(scores.evaluation().loss());
+      ByteBuffer values = ByteBuffer.wrap(calling(() -> worker.call("end_metrics", end)));
+      if (values.hasRemaining()) {
+        scores.setMetrics(
+            Stream.of(names).map(name -> new MetricValue(name, values.getDouble())).toList());
+        return scores;
+      }
+    }
+  }
+
+  /**
    * Compares a few steps from θ with plain PyTorch on another instance of the module. Later calls
    * may be slower.
    *

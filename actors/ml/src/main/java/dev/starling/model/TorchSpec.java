@@ -1,13 +1,18 @@
 package dev.starling.model;
 
+import dev.starling.check.Check;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.python.PythonCode;
 import dev.starling.python.PythonWorker;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The code of a PyTorch module. Only {@link #create} reads and runs it.
@@ -24,21 +29,59 @@ public record TorchSpec(PythonCode code, String savedLabels, OptionalLong seed)
   private static final String FIRST_LAYOUT = "layout=1";
 
   private static final Pattern SEED = Pattern.compile(" seed=(\\d+)$");
+  private static final String METRICS = "metrics=";
   private static final String ROLE = "model";
 
   private static final String OPTION =
-      "loss=[^=]+|optimizer=[^=]+|device=[^=]+|autocast=bfloat16|shape=[1-9]\\d*(x[1-9]\\d*)*|batch-norm=(mixed|local)|seed=\\d{1,20}|"
+      "loss=[^=]+|optimizer=[^=]+|metrics=[^=]+|device=[^=]+|autocast=bfloat16|shape=[1-9]\\d*(x[1-9]\\d*)*|batch-norm=(mixed|local)|seed=\\d{1,20}|"
           + FIRST_LAYOUT;
 
   public TorchSpec {
     for (String option : optionsOf(code)) {
       if (!option.matches(OPTION)) {
         throw new IllegalArgumentException(
-            ("unknown option '%s' of a PyTorch model; known: loss=NAME, optimizer=NAME, device=NAME,"
-                    + " autocast=bfloat16, shape=CxHxW, batch-norm=mixed, batch-norm=local")
+            ("unknown option '%s' of a PyTorch model; known: loss=NAME, optimizer=NAME,"
+                    + " metrics=NAME,..., device=NAME, autocast=bfloat16, shape=CxHxW, batch-norm=mixed, batch-norm=local")
                 .formatted(option));
       }
     }
+    metricsOf(code);
+  }
+
+  /** Returns the metrics that the name of a model of any kind lists. */
+  public static List<Criterion> metricsOf(String model) {
+    return PythonCode.isNamedBy(model) ? metricsOf(PythonCode.parse(model)) : List.of();
+  }
+
+  List<Criterion> metrics() {
+    return metricsOf(code);
+  }
+
+  private static List<Criterion> metricsOf(PythonCode code) {
+    Map<String, Criterion> metrics = new LinkedHashMap<>();
+    optionsOf(code).stream()
+        .filter(option -> option.startsWith(METRICS))
+        .flatMap(option -> Stream.of(option.substring(METRICS.length()).split(",", -1)))
+        .map(TorchSpec::metric)
+        .forEach(each ->
+            Check.argument(
+                metrics.put(each.name(), each) == null,
+                "the metric %s is listed twice",
+                each.name()));
+    return List.copyOf(metrics.values());
+  }
+
+  private static Criterion metric(String text) {
+    Check.argument(
+        text.matches("[A-Za-z]\\w*(:max|:min)?"),
+        "'%s' is no metric: write a name, and optionally :max or :min, as in metrics=psnr:max,error",
+        text);
+    String[] parts = (text + ":unstated").split(":", -1);
+    Check.argument(
+        !List.of(Criterion.LOSS.name(), Criterion.ACCURACY.name()).contains(parts[0]),
+        "a metric cannot be called %s, as a built-in score is: choose another name",
+        parts[0]);
+    return new Criterion(parts[0], Criterion.Direction.valueOf(parts[1].toUpperCase(Locale.ROOT)));
   }
 
   /** Returns the architecture that a name stands for. */

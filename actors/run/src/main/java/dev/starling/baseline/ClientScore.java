@@ -14,8 +14,7 @@ import dev.starling.run.Workspace;
 public record ClientScore(Evaluation test, double rocAuc) {
 
   /** The score of a client without test samples. */
-  public static final ClientScore NONE =
-      new ClientScore(new Evaluation(Double.NaN, Double.NaN, 0), Double.NaN);
+  public static final ClientScore NONE = new ClientScore(Evaluation.NONE, Double.NaN);
 
   /** Evaluates θ on the test samples of {@code client}. */
   public static ClientScore of(

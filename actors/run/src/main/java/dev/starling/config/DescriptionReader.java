@@ -19,6 +19,7 @@ import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
+import dev.starling.model.Criterion;
 import dev.starling.model.Models;
 import dev.starling.model.TorchSpec;
 import dev.starling.python.PythonCode;
@@ -29,6 +30,7 @@ import dev.starling.run.DataPlacement;
 import dev.starling.run.NamedTopology;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
+import dev.starling.run.ScoreTarget;
 import dev.starling.run.shard.TablePlan;
 import dev.starling.saved.DataPlan;
 import dev.starling.topology.Topology;
@@ -37,11 +39,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.math.NumberUtils;
 
 /** Builds a {@link RunDescription} from the merged configuration. */
 final class DescriptionReader {
   private static final String EXCHANGE = "exchange";
-  private static final String ACCURACY = "accuracy:";
   private static final double NANOS_PER_SECOND = 1e9;
   private static final String UNNAMED = "unnamed";
   private static final List<String> LOSS_DRIVEN = List.of("gossip-aga", "teleportation-search");
@@ -178,32 +180,42 @@ final class DescriptionReader {
     return new RunDescription.Limits(
         resolver.get(Keys.UPDATES),
         settings.get(Keys.SECONDS),
-        untilAccuracy(),
+        until(),
         settings.get(Keys.PATIENCE),
         settings.unlessAuto(Keys.UPDATES).isEmpty(),
-        settings.unlessAuto(Keys.KEEP_BEST).orElse("off").equals("on"));
+        settings.unlessAuto(Keys.KEEP_BEST).orElse("off").equals("on"),
+        criterion(Keys.MONITOR, settings.get(Keys.MONITOR)));
   }
 
-  private double untilAccuracy() {
+  private ScoreTarget until() {
     String text = settings.get(Keys.UNTIL);
     if (text.isEmpty()) {
-      return 0;
+      return ScoreTarget.NONE;
     }
-    try {
-      double accuracy =
-          text.startsWith(ACCURACY) ? Double.parseDouble(text.substring(ACCURACY.length())) : 0;
-      if (accuracy > 0 && accuracy <= 1) {
-        return accuracy;
-      }
-    } catch (NumberFormatException e) {
-      throw untilRefused();
+    String[] parts = (text + ":").split(":", -1);
+    double value = parts.length == 3 ? NumberUtils.toDouble(parts[1], Double.NaN) : Double.NaN;
+    if (parts[0].equals(Criterion.ACCURACY.name()) && !(value > 0 && value <= 1)) {
+      throw settings.refused(
+          "run.until", "must be accuracy:SHARE with a share in (0, 1], such as accuracy:0.85");
     }
-    throw untilRefused();
+    if (!Double.isFinite(value)) {
+      throw settings.refused("run.until", "must be SCORE:VALUE, such as accuracy:0.85 or loss:0.3");
+    }
+    return new ScoreTarget(criterion(Keys.UNTIL, parts[0]), value);
   }
 
-  private RunConfigException untilRefused() {
-    return settings.refused(
-        "run.until", "must be accuracy:SHARE with a share in (0, 1], such as accuracy:0.85");
+  private Criterion criterion(Key<String> key, String name) {
+    String model = settings.get(Keys.MODEL);
+    try {
+      TorchSpec.metricsOf(model);
+    } catch (IllegalArgumentException malformed) {
+      throw settings.refused(Keys.MODEL.name(), malformed.getMessage());
+    }
+    try {
+      return Criterion.find(name, model);
+    } catch (IllegalArgumentException unusable) {
+      throw settings.refused(key.name(), unusable.getMessage());
+    }
   }
 
   private RunDescription.Steps steps(RunDescription.Limits limits) {

@@ -18,6 +18,7 @@ import dev.starling.stored.RunMigration;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -433,12 +434,26 @@ public final class RunConfig {
     return text.append("}\n").append(renderedAkka()).toString();
   }
 
+  Collection<AlgorithmSettings.Value> algorithmValues() {
+    return algorithm.values().values();
+  }
+
+  boolean hasGossipClock() {
+    return algorithm.spec().timing() == AlgorithmSettings.Timing.GOSSIP;
+  }
+
+  /** Returns the value of a key as {@link #render} does, without quotes. */
+  String rendered(String key) {
+    return Keys.named(key).type() == Key.Type.NUMBERS
+        ? settings.numbers(key).toString()
+        : FilePaths.absolute(key, settings.text(key));
+  }
+
   private String rendered(Key<?> key) {
-    if (key.type() == Key.Type.NUMBERS) {
-      return settings.numbers(key.name()).toString();
-    }
-    String text = FilePaths.absolute(key.name(), settings.text(key.name()));
-    return key.isNumber() || key.type() == Key.Type.BOOLEAN ? text : ConfigUtil.quoteString(text);
+    String text = rendered(key.name());
+    return key.isNumber() || key.type() == Key.Type.BOOLEAN || key.type() == Key.Type.NUMBERS
+        ? text
+        : ConfigUtil.quoteString(text);
   }
 
   private String renderedAkka() {

@@ -18,6 +18,7 @@ import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.model.Criterion;
 import dev.starling.model.ModelTraits;
 import dev.starling.model.TorchSpec;
 import java.util.function.Function;
@@ -30,7 +31,7 @@ final class ValidationRules {
       ruleOf(SCHEDULE, ValidationRules::schedule).reads(MODEL);
   static final Rule<String> KEEP_BEST_RULE =
       ruleOf(KEEP_BEST, ValidationRules::keepBest)
-          .reads(SCHEDULE, FROM, PLACEMENT, UNTIL, PATIENCE);
+          .reads(SCHEDULE, FROM, PLACEMENT, UNTIL, PATIENCE, Keys.MONITOR);
 
   /** The validation set of a smaller table is too noisy to choose among many models. */
   private static final int MIN_TRAINING_ROWS = 10_000;
@@ -64,6 +65,9 @@ final class ValidationRules {
   }
 
   private static Choice<String> keepBest(Inputs in) {
+    if (!in.is(Keys.MONITOR, Criterion.LOSS.name()) && in.is(UNTIL, "")) {
+      return Choice.of("on", "run.monitor names the score that selects the model");
+    }
     // The model with the lowest loss may miss the target accuracy that ended the run.
     if (in.is(UNTIL, "")
         && in.get(DP_EPSILON) == 0

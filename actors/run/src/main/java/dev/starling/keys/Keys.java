@@ -86,9 +86,15 @@ public final class Keys {
   public static final Key<String> UNTIL =
       text("run.until", "")
           .help(
-              "Stops early when the worst learner reaches a validation accuracy, such as"
-                  + " accuracy:0.85.",
-              "The accuracy is in (0, 1]. Empty for no target.");
+              "Stops early when the worst learner reaches a validation score, such as"
+                  + " accuracy:0.85, loss:0.3, or psnr:30 for a metric of your PyTorch model.",
+              "An accuracy is in (0, 1]. Empty for no target.");
+
+  public static final Key<String> MONITOR =
+      text("run.monitor", "loss")
+          .help(
+              "The validation score that selects the best model: loss, accuracy, or a metric of your PyTorch model.",
+              "It also takes the place of the loss for run.patience, for the schedule plateau, and when an experiment tunes the learning rate. Any score but the loss turns run.keep-best on, except with run.until and in experiments.");
 
   public static final Key<Integer> PATIENCE =
       integer("run.patience", "0", "[0, inf)")
@@ -105,7 +111,7 @@ public final class Keys {
               "Except among sites, the initial model competes too. A stated off also saves a model that is clearly worse than that of run.from. Not available with DP-SGD or pipeline stages.")
           .auto(
               "off",
-              "on for a table without a stated length or run.until, if the run has 10,000 training rows, run.from or steps.schedule = plateau; among sites, also with run.patience or run.from at any length");
+              "on if run.monitor names a score other than the loss; on for a table without a stated length or run.until, if the run has 10,000 training rows, run.from or steps.schedule = plateau; among sites, also with run.patience or run.from at any length");
 
   public static final Key<String> MODEL =
       text("run.model", "mlp:64")

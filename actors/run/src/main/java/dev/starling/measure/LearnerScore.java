@@ -1,5 +1,7 @@
 package dev.starling.measure;
 
+import dev.starling.model.Evaluation;
+import dev.starling.model.MetricValue;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Optional;
  * @param passDelay by how many updates its parameters had moved on when a gradient came, in the
  *     mean; NaN where it holds a whole model
  * @param best the learner's best model so far; absent without {@code run.keep-best}
+ * @param metrics those of the user's model and algorithm
  */
 public record LearnerScore(
     int learner,
@@ -24,7 +27,36 @@ public record LearnerScore(
     double accuracy,
     boolean quarantined,
     double passDelay,
-    ValidationPoint best) {
+    ValidationPoint best,
+    List<MetricValue> metrics) {
+
+  public LearnerScore {
+    metrics = List.copyOf(metrics);
+  }
+
+  /** Creates the score of an evaluation. */
+  public LearnerScore(
+      int learner,
+      long updates,
+      Evaluation evaluation,
+      boolean quarantined,
+      double passDelay,
+      ValidationPoint best) {
+    this(
+        learner,
+        updates,
+        evaluation.loss(),
+        evaluation.accuracy(),
+        quarantined,
+        passDelay,
+        best,
+        evaluation.metrics());
+  }
+
+  /** Returns the loss, the accuracy or a metric; NaN if there is none of that name. */
+  public double score(String name) {
+    return MetricValue.find(name, loss, accuracy, metrics);
+  }
 
   /** Returns the learner with the best validated model; empty without {@code run.keep-best}. */
   public static Optional<LearnerScore> bestValidated(List<LearnerScore> scores) {
@@ -48,7 +80,8 @@ public record LearnerScore(
                     each.accuracy,
                     true,
                     each.passDelay,
-                    each.best)
+                    each.best,
+                    each.metrics)
                 : each)
         .toList();
   }
@@ -61,7 +94,7 @@ public record LearnerScore(
       double accuracy,
       boolean quarantined,
       double passDelay) {
-    this(learner, updates, loss, accuracy, quarantined, passDelay, ValidationPoint.NONE);
+    this(learner, updates, loss, accuracy, quarantined, passDelay, ValidationPoint.NONE, List.of());
   }
 
   /** Creates the score of a learner that holds a whole model. */

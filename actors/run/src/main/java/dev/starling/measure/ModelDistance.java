@@ -3,6 +3,7 @@ package dev.starling.measure;
 import dev.starling.params.DeferredNorm;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
+import java.util.Optional;
 import org.agrona.CloseHelper;
 
 /**
@@ -59,6 +60,16 @@ public final class ModelDistance implements AutoCloseable {
   public double rms() {
     double variance = Math.max(0, squares - squaredNorm(sum) / models) / models;
     return Math.sqrt(variance / first.length());
+  }
+
+  /** Returns the mean of the models, which is valid until the next call; empty without any. */
+  public Optional<ParameterVector> mean() {
+    if (models == 0) {
+      return Optional.empty();
+    }
+    difference.copyFrom(first);
+    Kernels.axpy(1f / models, sum, difference);
+    return Optional.of(difference);
   }
 
   /** Returns moments that have this distance, for a set that is merged with no other. */

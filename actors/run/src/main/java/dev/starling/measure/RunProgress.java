@@ -2,7 +2,10 @@ package dev.starling.measure;
 
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.Anneal;
+import dev.starling.model.Criterion;
+import dev.starling.model.MetricValue;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 
 /**
  * The state of a whole run at one moment, aggregated from its {@link NodeReport}s. Accuracies and
@@ -15,6 +18,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param updateRate r: updates per second and learner in the interval
  * @param gossipRate λ: fully mixed pushes per second and learner in the interval
  * @param gossipRateRequired the λ that the staleness target requires at {@code updateRate}
+ * @param metrics those of the user's model and algorithm, from the same evaluation
  * @param trainingLoss mean loss of the mini-batches in the interval; NaN under DP-SGD or with
  *     stages
  * @param consensusRms {@link ConsensusMoments#rms} over all nodes
@@ -51,6 +55,7 @@ public record RunProgress(
     double lossMedian,
     double lossMax,
     double lossMean,
+    List<MetricSpread> metrics,
     double trainingLoss,
     double consensusRms,
     boolean burnInOver,
@@ -82,6 +87,7 @@ public record RunProgress(
         .lossMedian(Double.NaN)
         .lossMax(Double.NaN)
         .lossMean(Double.NaN)
+        .metrics(List.of())
         .trainingLoss(Double.NaN)
         .consensusRms(Double.NaN)
         .stalenessLaw(Double.NaN)
@@ -97,6 +103,17 @@ public record RunProgress(
         .worst(WorstModel.NONE)
         .anneal(Anneal.NONE)
         .laneBusy(new double[0]);
+  }
+
+  /** Returns the worst learner's score; NaN if it is unknown. */
+  public double worstScore(Criterion criterion) {
+    return MetricValue.find(
+        criterion.name(),
+        lossMax,
+        accuracyMin,
+        metrics.stream()
+            .map(each -> new MetricValue(each.name(), criterion.worse(each.min(), each.max())))
+            .toList());
   }
 
   public double elapsedSeconds() {

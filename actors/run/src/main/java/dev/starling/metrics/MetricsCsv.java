@@ -3,19 +3,24 @@ package dev.starling.metrics;
 import dev.starling.check.Check;
 import dev.starling.platform.Platform;
 import dev.starling.saved.IoErrors;
+import dev.starling.summary.Spread;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes and reads {@code metrics.csv}: a header line and one line per {@link MetricsRow}, in UTF-8
@@ -25,12 +30,11 @@ import java.util.stream.Collectors;
  */
 public final class MetricsCsv implements AutoCloseable {
   private final Path file;
-  private final Writer out;
-  private final StringBuilder line = new StringBuilder(512);
+  private final Set<String> metrics = new LinkedHashSet<>();
+  private Writer out;
 
-  private MetricsCsv(Path file, Writer out) {
+  private MetricsCsv(Path file) {
     this.file = file;
-    this.out = out;
   }
 
   /**
@@ -39,19 +43,14 @@ public final class MetricsCsv implements AutoCloseable {
    * @throws UncheckedIOException if the file exists or cannot be written
    */
   public static MetricsCsv create(Path file) {
-    try {
-      Writer out =
-          Files.newBufferedWriter(file, StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
-      MetricsCsv csv = new MetricsCsv(file, out);
-      csv.line.append(
-          Arrays.stream(MetricsColumn.values())
-              .map(MetricsColumn::title)
-              .collect(Collectors.joining(",")));
-      csv.endLine();
-      return csv;
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot start " + file + ": " + IoErrors.reason(e), e);
-    }
+    MetricsCsv csv = new MetricsCsv(file);
+    IoErrors.run(
+        "cannot start " + file,
+        () -> {
+          csv.out = Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW);
+          csv.out.append(csv.header()).flush();
+        });
+    return csv;
   }
 
   /**
@@ -62,32 +61,35 @@ public final class MetricsCsv implements AutoCloseable {
    */
   public static MetricsCsv resume(Path file, double seconds) {
     List<MetricsRow> kept = read(file).stream().filter(row -> row.seconds() < seconds).toList();
+    MetricsCsv csv = new MetricsCsv(file);
+    kept.forEach(row -> csv.metrics.addAll(row.custom().keySet()));
+    IoErrors.run("cannot resume " + file, () -> csv.replace(kept));
+    return csv;
+  }
+
+  private void replace(List<MetricsRow> rows) throws IOException {
     Path unfinished = file.resolveSibling("." + file.getFileName() + ".tmp");
-    try {
-      Files.deleteIfExists(unfinished);
-      try (MetricsCsv whole = create(unfinished)) {
-        kept.forEach(whole::append);
-      }
-      Platform.current().replace(unfinished, file);
-      Writer out = Files.newBufferedWriter(file, StandardCharsets.UTF_8, StandardOpenOption.APPEND);
-      return new MetricsCsv(file, out);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot resume " + file + ": " + IoErrors.reason(e), e);
-    }
+    Files.writeString(
+        unfinished, rows.stream().map(this::line).collect(Collectors.joining("", header(), "")));
+    Platform.current().replace(unfinished, file);
+    out = Files.newBufferedWriter(file, StandardOpenOption.APPEND);
   }
 
   public Path file() {
     return file;
   }
 
-  /** Appends one row and flushes it to the file. */
+  /** Appends one row and flushes it. The first value of a user's metric adds its columns. */
   public void append(MetricsRow row) {
-    String separator = "";
-    for (MetricsColumn column : MetricsColumn.values()) {
-      line.append(separator).append(cell(row.cells().get(column)));
-      separator = ",";
-    }
-    IoErrors.run("cannot append to " + file, this::endLine);
+    IoErrors.run(
+        "cannot append to " + file,
+        () -> {
+          if (metrics.addAll(row.custom().keySet())) {
+            out.close();
+            replace(read(file));
+          }
+          out.append(line(row)).flush();
+        });
   }
 
   @Override
@@ -96,9 +98,14 @@ public final class MetricsCsv implements AutoCloseable {
   }
 
   /** Returns the data dictionary as CSV: name, unit, meaning. */
-  public static String dictionary() {
-    return Arrays.stream(MetricsColumn.values())
-        .map(column -> column.title() + "," + column.unit() + ",\"" + column.meaning() + "\"\n")
+  public static String dictionary(List<String> metrics) {
+    return Stream.concat(
+            Arrays.stream(MetricsColumn.values())
+                .map(each -> each.title() + "," + each.unit() + ",\"" + each.meaning() + "\"\n"),
+            metrics.stream()
+                .flatMap(name -> MetricsRow.titlesOf(name).stream())
+                .map(title ->
+                    title + ",,\"a metric of the model or the algorithm, over learners\"\n"))
         .collect(Collectors.joining("", "name,unit,meaning\n", ""));
   }
 
@@ -120,20 +127,29 @@ public final class MetricsCsv implements AutoCloseable {
     List<String> titles = List.of(lines.get(0).split(",", -1));
     requireColumn(file, titles, MetricsColumn.SECONDS);
     requireColumn(file, titles, MetricsColumn.UPDATES_MEAN);
+    List<String> metrics = MetricsRow.metricsIn(titles);
     List<MetricsRow> rows = new ArrayList<>(lines.size() - 1);
     for (int i = 1; i < lines.size(); i++) {
-      rows.add(row(file, i + 1, titles, lines.get(i)));
+      rows.add(row(file, i + 1, titles, metrics, lines.get(i)));
     }
     return rows;
   }
 
-  private void endLine() throws IOException {
-    out.append(line).append('\n').flush();
-    line.setLength(0);
+  private Stream<String> titles() {
+    return Stream.concat(
+        Arrays.stream(MetricsColumn.values()).map(MetricsColumn::title),
+        metrics.stream().flatMap(name -> MetricsRow.titlesOf(name).stream()));
   }
 
-  private static String cell(Number value) {
-    return value == null ? "" : value.toString();
+  private String header() {
+    return titles().collect(Collectors.joining(",", "", "\n"));
+  }
+
+  private String line(MetricsRow row) {
+    Map<String, Number> cells = row.byTitle();
+    return titles()
+        .map(title -> Objects.toString(cells.get(title), ""))
+        .collect(Collectors.joining(",", "", "\n"));
   }
 
   private static void requireColumn(Path file, List<String> titles, MetricsColumn column) {
@@ -143,7 +159,8 @@ public final class MetricsCsv implements AutoCloseable {
     }
   }
 
-  private static MetricsRow row(Path file, int number, List<String> titles, String line) {
+  private static MetricsRow row(
+      Path file, int number, List<String> titles, List<String> metrics, String line) {
     String[] cells = line.split(",", -1);
     if (cells.length != titles.size()) {
       throw new IllegalArgumentException(
@@ -158,7 +175,16 @@ public final class MetricsCsv implements AutoCloseable {
           values.put(column, column.parse(cells[index]));
         }
       }
-      return new MetricsRow(values).validated();
+      Map<String, Spread> custom = new LinkedHashMap<>();
+      for (String name : metrics) {
+        List<String> texts =
+            MetricsRow.titlesOf(name).stream().map(title -> cells[titles.indexOf(title)]).toList();
+        if (!texts.getFirst().isEmpty()) {
+          double[] parts = texts.stream().mapToDouble(Double::parseDouble).toArray();
+          custom.put(name, new Spread(parts[0], parts[1], parts[2]));
+        }
+      }
+      return new MetricsRow(values, custom).validated();
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "%s line %d: %s".formatted(file, number, e.getMessage()), e);

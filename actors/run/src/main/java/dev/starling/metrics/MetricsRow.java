@@ -1,12 +1,14 @@
 package dev.starling.metrics;
 
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.MetricSpread;
 import dev.starling.measure.RunProgress;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
 import dev.starling.summary.Spread;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -16,8 +18,10 @@ import java.util.Map;
  *
  * @param cells the non-empty cells: {@code Long} for counts and ids, otherwise a finite {@code
  *     Double}
+ * @param custom the metrics of the user's model and algorithm over the learners, by name
  */
-public record MetricsRow(Map<MetricsColumn, Number> cells) {
+public record MetricsRow(Map<MetricsColumn, Number> cells, Map<String, Spread> custom) {
+  private static final List<String> PARTS = List.of(".min", ".median", ".max");
 
   /**
    * Drops values that are null or not finite, and converts the others to their column's type.
@@ -34,10 +38,43 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
       }
     });
     cells = Collections.unmodifiableMap(known);
+    custom = Collections.unmodifiableMap(new LinkedHashMap<>(custom));
     double seconds = required(cells, MetricsColumn.SECONDS);
     if (seconds < 0) {
       throw new IllegalArgumentException("seconds is " + seconds + ", must be at least 0");
     }
+  }
+
+  /** Creates a row without metrics of the user's. */
+  public MetricsRow(Map<MetricsColumn, Number> cells) {
+    this(cells, Map.of());
+  }
+
+  /** Returns the titles of the columns with the minimum, median and maximum of a user's metric. */
+  static List<String> titlesOf(String metric) {
+    return PARTS.stream().map(part -> metric + part).toList();
+  }
+
+  /** Returns the user's metrics that have columns among these. */
+  static List<String> metricsIn(List<String> titles) {
+    return titles.stream()
+        .map(title -> title.replaceFirst("\\.[a-z]+$", ""))
+        .distinct()
+        .filter(name -> titles.containsAll(titlesOf(name)))
+        .toList();
+  }
+
+  /** Returns the non-empty cells by the titles of their columns. */
+  public Map<String, Number> byTitle() {
+    Map<String, Number> all = new LinkedHashMap<>();
+    cells.forEach((column, value) -> all.put(column.title(), value));
+    custom.forEach((name, spread) -> {
+      List<String> titles = titlesOf(name);
+      all.put(titles.get(0), spread.min());
+      all.put(titles.get(1), spread.median());
+      all.put(titles.get(2), spread.max());
+    });
+    return all;
   }
 
   /** Returns the row that both hosts write for a progress. */
@@ -57,7 +94,13 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
     for (MetricsColumn column : MetricsColumn.values()) {
       cells.put(column, column.of(sample));
     }
-    return new MetricsRow(cells);
+    return new MetricsRow(cells).withCustom(sample.progress().metrics());
+  }
+
+  private MetricsRow withCustom(List<MetricSpread> metrics) {
+    Map<String, Spread> all = new LinkedHashMap<>(custom);
+    metrics.forEach(each -> all.put(each.name(), each.spread()));
+    return new MetricsRow(cells, all);
   }
 
   /** Returns a row with only the run time and the mean number of updates. */
@@ -70,10 +113,10 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
   public MetricsRow with(MetricsColumn column, Number value) {
     Map<MetricsColumn, Number> changed = new EnumMap<>(cells);
     changed.put(column, value);
-    return new MetricsRow(changed);
+    return new MetricsRow(changed, custom);
   }
 
-  /** Returns a copy whose accuracy and loss columns come from these validation scores. */
+  /** Returns a copy whose accuracy, loss and metrics come from these validation scores. */
   public MetricsRow withScores(List<LearnerScore> scores) {
     return with(
             MetricsColumn.ACCURACY_MIN,
@@ -84,7 +127,8 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
             MetricsColumn.LOSS_MIN,
             MetricsColumn.LOSS_MEDIAN,
             MetricsColumn.LOSS_MAX,
-            Spread.of(scores, LearnerScore::loss));
+            Spread.of(scores, LearnerScore::loss))
+        .withCustom(MetricSpread.of(scores));
   }
 
   private MetricsRow with(MetricsColumn min, MetricsColumn median, MetricsColumn max, Spread to) {
@@ -95,7 +139,7 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
   public MetricsRow withoutRates() {
     Map<MetricsColumn, Number> kept = new EnumMap<>(cells);
     kept.keySet().removeIf(column -> column.kind() == MetricsColumn.Kind.INTERVAL);
-    return new MetricsRow(kept);
+    return new MetricsRow(kept, custom);
   }
 
   /** Returns a cell's value; null if the cell is empty. */

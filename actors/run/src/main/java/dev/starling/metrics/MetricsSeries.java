@@ -15,6 +15,11 @@ public record MetricsSeries(String name, List<MetricsRow> rows) {
     rows = List.copyOf(rows);
   }
 
+  /** Returns the names of the user's metrics that any row has. */
+  public List<String> customMetrics() {
+    return rows.stream().flatMap(row -> row.custom().keySet().stream()).distinct().toList();
+  }
+
   /**
    * Returns the run time of the first row in which the worst learner has at least this validation
    * accuracy; null if there is none.

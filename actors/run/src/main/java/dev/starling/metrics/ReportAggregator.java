@@ -9,6 +9,7 @@ import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.LearnerGauges;
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.MetricSpread;
 import dev.starling.measure.ModelRanking;
 import dev.starling.measure.NodeMemory;
 import dev.starling.measure.NodeReport;
@@ -300,6 +301,7 @@ public final class ReportAggregator {
           .lossMax(loss.max())
           .lossMean(Spread.mean(scored, LearnerScore::loss));
     }
+    progress.metrics(MetricSpread.of(scored));
     progress.consensusRms(
         scores.values().stream()
             .map(ScoredModels::consensus)
@@ -334,13 +336,13 @@ public final class ReportAggregator {
     if (isSharedLimitReached(progress)) {
       return Optional.of(RunEnd.UPDATES);
     }
-    // Reports can be more frequent than evaluations, and an old loss must not use up the patience.
-    double newLoss = Double.NaN;
+    // Reports can be more frequent than evaluations, and an old score must not use up the patience.
+    double monitored = Double.NaN;
     if (countedScores.isEmpty()) {
-      newLoss = progress.lossMax();
+      monitored = progress.worstScore(run.limits().monitor());
       countedScores.addAll(scores.keySet());
     }
-    return earlyEnd.after(progress.accuracyMin(), newLoss);
+    return earlyEnd.after(progress.worstScore(run.limits().until().criterion()), monitored);
   }
 
   /** Returns whether every node with learners has ended its burn-in; false for one learner. */

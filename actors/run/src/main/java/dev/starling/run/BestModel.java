@@ -5,7 +5,7 @@ import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
-/** A copy of one learner's best model by the validation loss. Used by one thread. */
+/** A copy of one learner's best model by the score of {@code run.monitor}. Used by one thread. */
 public final class BestModel {
 
   private ValidationPoint point = ValidationPoint.NONE;

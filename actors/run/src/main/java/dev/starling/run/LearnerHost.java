@@ -1,5 +1,6 @@
 package dev.starling.run;
 
+import dev.starling.algorithm.registry.LearnerContext;
 import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameView;
@@ -10,9 +11,12 @@ import dev.starling.learning.message.Offer;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.ValidationPoint;
 import dev.starling.model.Evaluation;
+import dev.starling.model.MetricValue;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import org.agrona.CloseHelper;
 
@@ -142,9 +146,18 @@ public final class LearnerHost implements AutoCloseable {
     return validation.lossOf(learner);
   }
 
-  /** Takes a periodic evaluation, by which early stopping alone selects the model. */
-  public void onEvaluated(Evaluation evaluation) {
+  /**
+   * Takes a periodic evaluation, by which early stopping alone selects the model.
+   *
+   * @return the evaluation, with the metrics that a user's algorithm has recorded since the last
+   */
+  public Evaluation onEvaluated(Evaluation evaluation) {
     validation.onEvaluated(learner, evaluation);
+    List<MetricValue> recorded = new ArrayList<>();
+    LearnerContext.of(learner.optimizer())
+        .ifPresent(context ->
+            context.takeRecentMeans((name, mean) -> recorded.add(new MetricValue(name, mean))));
+    return evaluation.plus(recorded);
   }
 
   /** Returns the validation of the best model; absent without {@code run.keep-best}. */

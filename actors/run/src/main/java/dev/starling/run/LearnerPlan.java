@@ -24,10 +24,7 @@ final class LearnerPlan {
                 .updates()
                 .withLimit(run.limits().updates())
                 .withIsLimitShared(run.limits().areUpdatesShared())
-                .withMayStopEarly(
-                    run.limits().untilAccuracy() > 0
-                        || run.limits().patience() > 0
-                        || run.endsOnPlateau())
+                .withMayStopEarly(run.limits().stopsEarly() || run.endsOnPlateau())
                 .withFirstIncarnation(run.checkpoints().firstIncarnation())
                 .withResumedUpdates(run.checkpoints().fromUpdates() / run.learners())
                 .withPace(pace(run, learner))

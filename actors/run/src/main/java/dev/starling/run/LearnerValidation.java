@@ -5,6 +5,7 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.measure.ValidationPoint;
+import dev.starling.model.Criterion;
 import dev.starling.model.Evaluation;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
@@ -69,7 +70,7 @@ final class LearnerValidation implements AutoCloseable {
   Optional<AnnealVote> advance(Learner learner) {
     if (pass == null) {
       validatedSteps = stepsOf(learner);
-      pass = new ValidationPass(workspace, rows, learner.model(), updatesOf(learner));
+      pass = new ValidationPass(workspace, rows, learner.model(), updatesOf(learner), monitor());
     }
     pass.evaluateSlice();
     if (!pass.isComplete()) {
@@ -86,20 +87,21 @@ final class LearnerValidation implements AutoCloseable {
 
   /** Returns the validation loss of the current model, which becomes no candidate by that. */
   double lossOf(Learner learner) {
-    try (ValidationPass whole = new ValidationPass(workspace, rows, learner.model(), 0)) {
+    try (ValidationPass whole =
+        new ValidationPass(workspace, rows, learner.model(), 0, Criterion.LOSS)) {
       return whole.complete().loss();
     }
   }
 
   /** Takes a periodic evaluation, by which early stopping alone selects the model. */
   void onEvaluated(Learner learner, Evaluation evaluation) {
-    ValidationPoint point = new ValidationPoint(updatesOf(learner), evaluation.loss());
+    ValidationPoint point = new ValidationPoint(updatesOf(learner), monitor().cost(evaluation));
     if (BestModel.isKeptIn(run) && !run.limits().keepsBest()) {
       best.offer(point, learner.model());
     }
-    double target = run.limits().untilAccuracy();
-    if (target > 0 && evaluation.accuracy() >= target) {
-      onTarget.replace(point, learner.model());
+    if (run.limits().until().isMetBy(evaluation)) {
+      // Only the updates of this point are used, and the monitored score may be undefined.
+      onTarget.replace(new ValidationPoint(point.updates(), 0), learner.model());
     }
   }
 
@@ -168,7 +170,7 @@ final class LearnerValidation implements AutoCloseable {
   }
 
   private ValidationPoint validateWhole(Learner learner, long updates) {
-    pass = new ValidationPass(workspace, rows, learner.model(), updates);
+    pass = new ValidationPass(workspace, rows, learner.model(), updates, monitor());
     return completePass();
   }
 
@@ -182,6 +184,10 @@ final class LearnerValidation implements AutoCloseable {
     }
     close();
     return point;
+  }
+
+  private Criterion monitor() {
+    return run.limits().monitor();
   }
 
   private long stepsOf(Learner learner) {

@@ -38,6 +38,11 @@ public final class ModuleChecks {
 
       model.checkTraining(theta, batchOf(workspace, assembly.data().train()));
       requireSmallestBatch(assembly, workspace, theta);
+      if (!TorchSpec.metricsOf(assembly.description().model()).isEmpty()) {
+        // One batch would not do: a metric such as the ROC AUC needs every class.
+        model.initialise(theta, seed);
+        workspace.evaluate(theta, assembly.curvePart());
+      }
       RunDescription.Steps steps = assembly.description().steps();
       if (!steps.optimizer().rule().isTorch()) {
         return Optional.empty();
@@ -48,6 +53,19 @@ public final class ModuleChecks {
         optimizer.requireSaveable();
         return Optional.of(optimizer.description());
       }
+    }
+  }
+
+  /** Describes the model's own optimizer; empty if it has none. */
+  public static Optional<String> describeOptimizer(RunAssembly assembly) {
+    RunDescription.Steps steps = assembly.description().steps();
+    if (!steps.optimizer().rule().isTorch()) {
+      return Optional.empty();
+    }
+    try (Workspace workspace = assembly.newWorkspace();
+        TorchOptimizer optimizer =
+            ((TorchModel) workspace.model()).tryOptimizer(steps.optimizer(), steps.perUpdate())) {
+      return Optional.of(optimizer.description());
     }
   }
 

@@ -9,6 +9,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.LoadProgress;
 import dev.starling.data.ShareableText;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.drift.ColumnProfile;
 import dev.starling.data.partition.Partitions;
 import dev.starling.data.sample.Screening;
@@ -22,6 +23,7 @@ import dev.starling.learning.stage.StageNetwork;
 import dev.starling.learning.stage.StagePlace;
 import dev.starling.model.Batch;
 import dev.starling.model.ColumnEmbedding;
+import dev.starling.model.Criterion;
 import dev.starling.model.Evaluation;
 import dev.starling.model.Evaluator;
 import dev.starling.model.Model;
@@ -412,6 +414,22 @@ public final class RunAssembly {
     return frequencies;
   }
 
+  /** Rejects a decision by the accuracy if the task has none, so that it would never be made. */
+  public void requireScoresOfLimits() {
+    RunDescription.Limits limits = description.limits();
+    boolean isTargeted =
+        limits.until().isPresent() && limits.until().criterion().equals(Criterion.ACCURACY);
+    if ((isTargeted || limits.monitor().equals(Criterion.ACCURACY))
+        && data().train().classes() == 0) {
+      throw new IllegalArgumentException(
+          "%s accuracy, but %s is %s: name the loss or a metric of the model"
+              .formatted(
+                  isTargeted ? "run.until is a target" : "run.monitor is the",
+                  SourceSpec.displayName(description.data().source().text()),
+                  data().train().hasCustomTask() ? "for a custom task" : "a regression data set"));
+    }
+  }
+
   /** Returns the run with a limit of updates, at which its learning-rate schedule then ends. */
   public RunAssembly limitedTo(long updates) {
     return new RunAssembly(
@@ -419,7 +437,13 @@ public final class RunAssembly {
             .withChurn(new ChurnPlan(List.of(), 0))
             .withLimits(
                 new RunDescription.Limits(
-                    updates, 0, 0, 0, false, description.limits().keepsBest())),
+                    updates,
+                    0,
+                    ScoreTarget.NONE,
+                    0,
+                    false,
+                    description.limits().keepsBest(),
+                    description.limits().monitor())),
         share,
         screening,
         from,

@@ -21,6 +21,7 @@ import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
+import dev.starling.model.Criterion;
 import dev.starling.model.ModelTraits;
 import dev.starling.python.PythonCode;
 import dev.starling.run.shard.TablePlan;
@@ -117,10 +118,7 @@ public record RunDescription(
       throw new IllegalArgumentException("among sites, steps.schedule = plateau needs tabular");
     }
     boolean needsValidation =
-        limits.keepsBest()
-            || steps.hasPlateauSchedule()
-            || limits.patience() > 0
-            || limits.untilAccuracy() > 0;
+        limits.keepsBest() || steps.hasPlateauSchedule() || limits.stopsEarly();
     if (needsValidation && !data.source().validates()) {
       throw new IllegalArgumentException(
           "data.validation = none leaves no rows on which run.keep-best, run.patience, run.until or steps.schedule = plateau could decide; remove one of the two");
@@ -392,24 +390,25 @@ public record RunDescription(
    *
    * @param updates per learner, 0 for no limit
    * @param seconds 0 for no limit
-   * @param untilAccuracy target for the worst learner's validation accuracy; 0 for none
-   * @param patience consecutive evaluations without a lower loss that end the run; 0 disables it
+   * @param until the target for the worst learner's validation score
+   * @param patience consecutive evaluations without a better score that end the run; 0 disables it
    * @param areUpdatesShared whether the run ends when the learners together have made n times
    *     {@code updates}, rather than when the slowest learner has made {@code updates}
    * @param keepsBest whether each learner ends with its best validated model
+   * @param monitor the score by which patience, the best model, a plateau and tuning decide
    */
   public record Limits(
       long updates,
       double seconds,
-      double untilAccuracy,
+      ScoreTarget until,
       int patience,
       boolean areUpdatesShared,
-      boolean keepsBest) {
+      boolean keepsBest,
+      Criterion monitor) {
 
     public Limits {
       Keys.UPDATES.require(updates);
       Keys.SECONDS.require(seconds);
-      Check.within("the target accuracy", untilAccuracy, 0, 1);
       Keys.PATIENCE.require(patience);
       if (updates == 0 && seconds == 0) {
         throw new IllegalArgumentException(
@@ -418,6 +417,16 @@ public record RunDescription(
       if (updates == 0 && areUpdatesShared) {
         throw new IllegalArgumentException("learners can share run.updates only if it is above 0");
       }
+    }
+
+    /** Returns limits on the length alone, for a run that ends with its last models. */
+    public static Limits of(long updates, double seconds) {
+      return new Limits(updates, seconds, ScoreTarget.NONE, 0, false, false, Criterion.LOSS);
+    }
+
+    /** Returns whether validation scores may end the run. */
+    public boolean stopsEarly() {
+      return until.isPresent() || patience > 0;
     }
   }
 

@@ -3,13 +3,15 @@ package dev.starling.run;
 import dev.starling.data.DataSet;
 import dev.starling.measure.ValidationPoint;
 import dev.starling.model.Batch;
+import dev.starling.model.Criterion;
 import dev.starling.model.Evaluator;
 import dev.starling.params.ParameterVector;
 
 /**
  * Computes the validation loss of a snapshot of a model in slices, between which the learner trains
  * and gossips. Rows have the weights of the training loss: by the unweighted loss, a model of
- * balanced classes would seem to get worse as it learns. Owns the snapshot. Used by one thread.
+ * balanced classes would seem to get worse as it learns. Any other score is computed in one slice.
+ * Owns the snapshot. Used by one thread.
  */
 final class ValidationPass implements AutoCloseable {
 
@@ -18,13 +20,16 @@ final class ValidationPass implements AutoCloseable {
   private final Workspace workspace;
   private final DataSet rows;
   private final long updates;
+  private final Criterion criterion;
   private final ParameterVector snapshot;
   private final float[] outputs;
   private int nextRow;
   private double lossSum;
   private double weightSum;
 
-  ValidationPass(Workspace workspace, DataSet rows, ParameterVector model, long updates) {
+  ValidationPass(
+      Workspace workspace, DataSet rows, ParameterVector model, long updates, Criterion criterion) {
+    this.criterion = criterion;
     this.workspace = workspace;
     this.rows = rows;
     this.updates = updates;
@@ -35,6 +40,11 @@ final class ValidationPass implements AutoCloseable {
   }
 
   void evaluateSlice() {
+    if (!criterion.equals(Criterion.LOSS)) {
+      lossSum = criterion.cost(workspace.evaluate(snapshot, rows));
+      weightSum = 1;
+      nextRow = rows.size();
+    }
     Batch batch = workspace.batch();
     int end = Math.min(rows.size(), nextRow + SLICE_ROWS);
     while (nextRow < end) {

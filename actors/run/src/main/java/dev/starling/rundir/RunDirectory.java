@@ -233,7 +233,7 @@ public final class RunDirectory {
 
   /** Creates {@link #metrics} and writes its data dictionary. */
   public MetricsCsv openMetrics() {
-    write(metricsColumns(), MetricsCsv.dictionary());
+    write(metricsColumns(), MetricsCsv.dictionary(List.of()));
     return MetricsCsv.create(metrics());
   }
 

@@ -4,35 +4,36 @@ import dev.starling.run.RunDescription;
 import java.util.Optional;
 
 /**
- * Stops a run when its worst learner reaches the target accuracy, or when that learner's validation
- * loss has not improved for {@code patience} consecutive evaluations. Not thread-safe.
+ * Stops a run when its worst learner reaches the target of {@code run.until}, or when that
+ * learner's score of {@code run.monitor} has not improved for {@code patience} consecutive
+ * evaluations. Not thread-safe.
  */
 public final class EarlyStopping {
-  private final double accuracy;
-  private final int patience;
-  private double lowestLoss = Double.POSITIVE_INFINITY;
+  private final RunDescription.Limits limits;
+  private double lowestCost = Double.POSITIVE_INFINITY;
   private int evaluationsWithoutGain;
 
   public EarlyStopping(RunDescription.Limits limits) {
-    accuracy = limits.untilAccuracy();
-    patience = limits.patience();
+    this.limits = limits;
   }
 
   /**
-   * Records an evaluation, and returns the reason to stop, if there is one.
+   * Records the worst learner's scores, and returns the reason to stop, if there is one.
    *
-   * @param worstAccuracy in [0, 1]; NaN for regression, or if no learner was evaluated
-   * @param worstLoss NaN if no learner was evaluated, which does not count against the patience
+   * @param targeted the score of {@code run.until}; NaN if no learner was evaluated
+   * @param monitored the score of {@code run.monitor}; NaN does not count against the patience
    */
-  public Optional<RunEnd> after(double worstAccuracy, double worstLoss) {
-    if (accuracy > 0 && worstAccuracy >= accuracy) {
+  public Optional<RunEnd> after(double targeted, double monitored) {
+    if (limits.until().isMetBy(targeted)) {
       return Optional.of(RunEnd.ACCURACY);
     }
-    if (patience == 0 || Double.isNaN(worstLoss)) {
+    int patience = limits.patience();
+    if (patience == 0 || Double.isNaN(monitored)) {
       return Optional.empty();
     }
-    evaluationsWithoutGain = worstLoss < lowestLoss ? 0 : evaluationsWithoutGain + 1;
-    lowestLoss = Math.min(lowestLoss, worstLoss);
+    double cost = limits.monitor().cost(monitored);
+    evaluationsWithoutGain = cost < lowestCost ? 0 : evaluationsWithoutGain + 1;
+    lowestCost = Math.min(lowestCost, cost);
     return evaluationsWithoutGain >= patience ? Optional.of(RunEnd.PATIENCE) : Optional.empty();
   }
 }

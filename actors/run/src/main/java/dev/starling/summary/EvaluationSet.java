@@ -89,7 +89,9 @@ public final class EvaluationSet {
 
   /** Builds a model from its parameters and evaluates it. */
   public ModelScore evaluate(ModelSpec kind, float[] theta) {
-    return scoreOf(Evaluator.score(kind, theta, samples, ScoreAccumulator.UNWEIGHTED, isRanked()));
+    ScoreAccumulator scores =
+        Evaluator.score(kind, theta, samples, ScoreAccumulator.UNWEIGHTED, isRanked());
+    return scoreOf(scores).with(scores.evaluation().metrics());
   }
 
   /**

@@ -1,8 +1,11 @@
 package dev.starling.summary;
 
 import dev.starling.model.Evaluation;
+import dev.starling.model.MetricValue;
 import dev.starling.model.ScoreAccumulator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -17,6 +20,7 @@ import java.util.stream.IntStream;
  * @param r2 coefficient of determination; null for classification or a constant target
  * @param classes scores per class; null for regression
  * @param metrics ROC AUC and the like; null for regression
+ * @param scores the finite values of the user's metrics, by name; null without any
  */
 public record ModelScore(
     int samples,
@@ -25,12 +29,34 @@ public record ModelScore(
     Double rmse,
     Double r2,
     ClassesSummary classes,
-    ClassifierMetrics metrics) {
+    ClassifierMetrics metrics,
+    Map<String, Double> scores) {
   public ModelScore {
     loss = Finite.orNull(loss);
     accuracy = Finite.orNull(accuracy);
     rmse = Finite.orNull(rmse);
     r2 = Finite.orNull(r2);
+  }
+
+  /** Creates a score without {@link #scores}. */
+  public ModelScore(
+      int samples,
+      Double loss,
+      Double accuracy,
+      Double rmse,
+      Double r2,
+      ClassesSummary classes,
+      ClassifierMetrics metrics) {
+    this(samples, loss, accuracy, rmse, r2, classes, metrics, null);
+  }
+
+  ModelScore with(List<MetricValue> values) {
+    Map<String, Double> finite = new LinkedHashMap<>();
+    values.stream()
+        .filter(each -> Double.isFinite(each.value()))
+        .forEach(each -> finite.put(each.name(), each.value()));
+    return new ModelScore(
+        samples, loss, accuracy, rmse, r2, classes, metrics, finite.isEmpty() ? null : finite);
   }
 
   /** Creates a score without {@link #metrics}. */

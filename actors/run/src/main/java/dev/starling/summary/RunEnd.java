@@ -6,7 +6,7 @@ public enum RunEnd {
   UPDATES("updates"),
   /** The time limit was reached. */
   SECONDS("seconds"),
-  /** The worst learner reached the target accuracy. */
+  /** The worst learner reached the target of {@code run.until}, an accuracy or another score. */
   ACCURACY("until"),
   /** Early stopping: the worst learner has not improved within the patience. */
   PATIENCE("patience"),

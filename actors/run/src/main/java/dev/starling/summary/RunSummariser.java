@@ -34,6 +34,7 @@ public final class RunSummariser {
     return RunSummary.builder(identity(measured, version))
         .accuracy(AccuracySummary.of(measured.test(), worstSecondsTo80))
         .loss(Spread.of(measured.test(), LearnerScore::loss))
+        .scores(ScoreSummary.of(measured.test()))
         .consensus(new ConsensusSummary(measured.consensusRms()))
         .validation(ValidationSummary.of(measured))
         .stages(stages(measured))

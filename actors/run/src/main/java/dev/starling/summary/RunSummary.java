@@ -5,6 +5,7 @@ import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.measure.NodeOutages;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -19,9 +20,11 @@ import java.util.Objects;
  * @param problems reasons why models are unusable
  * @param notices values that another key selected, and a controller that is off
  * @param notes limits of the model that are no failure, one sentence each
+ * @param recipe the hyperparameters that the run has used, stated or derived, by their keys
  * @param target name of the target column
  * @param accuracy test accuracy of each learner's final model, 0 to 1; classification only
  * @param loss mean test loss, over learners
+ * @param scores the metrics of the user's model on the test set, by name
  * @param rmse root mean squared test error in the target's unit, over learners; regression only
  * @param r2 R² on the test set, over learners; regression with a non-constant target only
  * @param classes class distribution of the test set, and the saved model's scores per class
@@ -60,9 +63,11 @@ public record RunSummary(
     List<Problem> problems,
     List<Notice> notices,
     List<String> notes,
+    Map<String, String> recipe,
     String target,
     AccuracySummary accuracy,
     Spread loss,
+    Map<String, ScoreSummary> scores,
     Spread rmse,
     Spread r2,
     ClassesSummary classes,

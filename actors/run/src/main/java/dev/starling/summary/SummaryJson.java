@@ -59,6 +59,11 @@ public final class SummaryJson {
     return MAPPER.writeValueAsString(tree);
   }
 
+  /** Returns the JSON of a map, on one line without a newline. */
+  public static String line(Map<String, ?> values) {
+    return MAPPER.writeValueAsString(values);
+  }
+
   /**
    * Parses a summary, ignoring unknown keys.
    *

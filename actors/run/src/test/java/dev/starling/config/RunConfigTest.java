@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.starling.data.SourceSpec;
 import dev.starling.keys.Keys;
 import dev.starling.learning.settings.UpdatePace;
+import dev.starling.model.Criterion;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
+import dev.starling.run.ScoreTarget;
 import dev.starling.run.shard.TablePlan;
 import dev.starling.saved.DataPlan;
 import java.io.IOException;
@@ -45,7 +47,9 @@ class RunConfigTest {
                 "",
                 true,
                 true));
-    assertThat(run.limits()).isEqualTo(new RunDescription.Limits(2000, 0, 0, 0, true, false));
+    assertThat(run.limits())
+        .isEqualTo(
+            new RunDescription.Limits(2000, 0, ScoreTarget.NONE, 0, true, false, Criterion.LOSS));
     assertThat(run.clock().isPaced()).isFalse();
     assertThat(run.clock().speeds()).containsExactly(1.0);
     assertThat(run.measuring())
@@ -91,7 +95,7 @@ class RunConfigTest {
     assertThat(run.data().source().text()).isEqualTo("csv:data//a#b.csv?target=y");
     assertThat(run.data().split()).isEqualTo("shards:2");
     assertThat(run.data().placement().isUndivided()).isTrue();
-    assertThat(run.limits().untilAccuracy()).isEqualTo(0.85);
+    assertThat(run.limits().until().value()).isEqualTo(0.85);
     assertThat(run.limits().updates()).isEqualTo(10_000);
     assertThat(run.seed()).isEqualTo(-3);
     assertThat(run.clock())

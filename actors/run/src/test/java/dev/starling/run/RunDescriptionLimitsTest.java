@@ -10,8 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RunDescriptionLimitsTest {
-  private static final RunDescription.Limits LONGER =
-      new RunDescription.Limits(500, 2, 0, 0, false, false);
+  private static final RunDescription.Limits LONGER = RunDescription.Limits.of(500, 2);
 
   @Test
   void shouldMoveTheCosineHorizonWithTheLimits() {

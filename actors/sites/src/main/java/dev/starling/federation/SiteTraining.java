@@ -103,7 +103,7 @@ public final class SiteTraining {
    */
   public static int validationRows(
       RunDescription run, int rows, SitePolicy policy, boolean releasesLosses) {
-    boolean stopsEarly = run.limits().patience() > 0 || run.limits().untilAccuracy() > 0;
+    boolean stopsEarly = run.limits().stopsEarly();
     boolean isTabular = run.validatesBySteps() && ModelTraits.of(run.model()).embedsColumns();
     return isTabular || ((stopsEarly || run.validatesBySteps()) && releasesLosses)
         ? heldOutRows(rows, isTabular, policy)

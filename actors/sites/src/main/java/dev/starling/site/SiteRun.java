@@ -6,6 +6,7 @@ import dev.starling.federation.SiteProgress;
 import dev.starling.federation.SiteRequest;
 import dev.starling.learning.settings.Anneal;
 import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.model.Criterion;
 import dev.starling.policy.RefusedException;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
@@ -399,7 +400,10 @@ final class SiteRun implements AutoCloseable {
     List<SiteState.Validation> parts = new ArrayList<>(List.of(learner.validation()));
     peers.linked().forEach(peer -> parts.add(peer.state().validation()));
     SiteState.Validation scores = SiteState.Validation.pooled(parts);
-    return earlyStopping.after(scores.accuracy(), scores.loss()).map(RunEnd::label);
+    boolean targetsLoss = run.limits().until().criterion().equals(Criterion.LOSS);
+    return earlyStopping
+        .after(targetsLoss ? scores.loss() : scores.accuracy(), scores.loss())
+        .map(RunEnd::label);
   }
 
   /**

@@ -76,21 +76,19 @@ final class EvaluationRound implements Runnable {
     Learner learner = slot.learner();
     // A learner that is still waiting for a model has nothing to evaluate.
     boolean hasModel = !slot.isAwaitingModel();
-    Evaluation evaluation =
-        hasModel ? run.evaluate(learner, part) : new Evaluation(Double.NaN, Double.NaN, 0);
+    Evaluation evaluation = hasModel ? run.evaluate(learner, part) : Evaluation.NONE;
     boolean hasDiverged = slot.isQuarantined() || evaluation.hasDiverged();
     if (hasModel && !hasDiverged) {
       consensus.add(learner.id(), learner.model());
       if (run.selectsModelsOn(part)) {
-        slot.host().onEvaluated(evaluation);
+        evaluation = slot.host().onEvaluated(evaluation);
       }
     }
     scores.add(
         new LearnerScore(
             learner.id(),
             learner.updatesMade(),
-            evaluation.loss(),
-            evaluation.accuracy(),
+            evaluation,
             hasDiverged,
             StageProtocol.passesOf(learner).map(MicroBatchScheduler::meanDelay).orElse(Double.NaN),
             run.canEvaluate() ? slot.host().best() : ValidationPoint.NONE));

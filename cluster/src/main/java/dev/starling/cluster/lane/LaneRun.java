@@ -529,7 +529,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
    * Returns NaN for a pipeline stage, which cannot predict on its own, and if the evaluation fails.
    */
   Evaluation evaluate(Learner learner, DataSet part) {
-    Evaluation[] evaluation = {new Evaluation(Double.NaN, Double.NaN, 0)};
+    Evaluation[] evaluation = {Evaluation.NONE};
     if (prepared.description().isStaged()) {
       return evaluation[0];
     }

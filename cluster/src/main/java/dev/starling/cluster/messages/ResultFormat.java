@@ -12,6 +12,8 @@ import dev.starling.kryo.MalformedMessageException;
 import dev.starling.kryo.MessageSchema;
 import dev.starling.kryo.StoredMessageReader;
 import dev.starling.measure.CounterTotals;
+import dev.starling.model.Criterion;
+import dev.starling.run.ScoreTarget;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,21 +41,19 @@ public record ResultFormat(ActorSystem<?> system) {
    * that lack it. The key is the class without its package, a dot and the component.
    */
   private static final Map<String, Object> ADDED =
-      Map.of(
-          "NodeDeparture.stoppedBy",
-          "",
-          "RunResult.failure",
-          "",
-          "RunDescription$Data.extendsKnots",
-          false,
-          "Checkpoints.restarts",
-          0,
-          "OptimizerSettings.squareDecay",
-          0.999,
-          "OptimizerSettings.clipNorm",
-          0.0,
-          "StepSchedule.warmupUpdates",
-          100);
+      Map.ofEntries(
+          Map.entry("NodeDeparture.stoppedBy", ""),
+          Map.entry("RunResult.failure", ""),
+          Map.entry("RunDescription$Data.extendsKnots", false),
+          // The target has ended the run or not, and its configuration still names it.
+          Map.entry("RunDescription$Limits.until", ScoreTarget.NONE),
+          Map.entry("RunDescription$Limits.monitor", Criterion.LOSS),
+          Map.entry("LearnerScore.metrics", List.of()),
+          Map.entry("RunProgress.metrics", List.of()),
+          Map.entry("Checkpoints.restarts", 0),
+          Map.entry("OptimizerSettings.squareDecay", 0.999),
+          Map.entry("OptimizerSettings.clipNorm", 0.0),
+          Map.entry("StepSchedule.warmupUpdates", 100));
 
   private static final Map<String, List<String>> POSITIONS =
       Map.of("CounterTotals.counts", CounterTotals.names());

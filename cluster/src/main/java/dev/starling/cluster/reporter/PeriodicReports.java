@@ -7,7 +7,6 @@ import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.NodeMemory;
 import dev.starling.measure.ScoredModels;
-import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -44,8 +43,7 @@ final class PeriodicReports {
   /** Evaluates and reports; call once per interval. */
   void next() {
     boolean isLimited = run.description().measuring().limitsEvaluation();
-    RunDescription.Limits limits = run.description().limits();
-    boolean stopsByScores = limits.untilAccuracy() > 0 || limits.patience() > 0;
+    boolean stopsByScores = run.description().limits().stopsEarly();
     if (isLimited && !stopsByScores && !isDue(++intervals)) {
       return;
     }

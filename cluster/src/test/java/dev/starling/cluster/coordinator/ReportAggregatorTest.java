@@ -27,7 +27,9 @@ import dev.starling.measure.StalenessPart;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.measure.Symptom;
 import dev.starling.metrics.ReportAggregator;
+import dev.starling.model.Criterion;
 import dev.starling.run.RunDescription;
+import dev.starling.run.ScoreTarget;
 import dev.starling.summary.RunEnd;
 import dev.starling.version.Origins;
 import dev.starling.version.VersionVector;
@@ -46,7 +48,10 @@ class ReportAggregatorTest {
   @Test
   void shouldCountAgainstThePatienceOnlyWhenEveryNodeHasEvaluatedAgain() {
     ReportAggregator patient =
-        new ReportAggregator(run.withLimits(new RunDescription.Limits(0, 60, 0, 2, false, false)));
+        new ReportAggregator(
+            run.withLimits(
+                new RunDescription.Limits(
+                    0, 60, ScoreTarget.NONE, 2, false, false, Criterion.LOSS)));
     ScoredModels same =
         new ScoredModels(List.of(new LearnerScore(0, 10, 0.5, 0.8, false)), ConsensusMoments.NONE);
     patient.add(report("a", 1, 2, 2));
@@ -79,7 +84,10 @@ class ReportAggregatorTest {
   @Test
   void shouldEndUnderASharedLimitOnceALearnerHasFinishedAndTheTotalIsReached() {
     ReportAggregator shared =
-        new ReportAggregator(run.withLimits(new RunDescription.Limits(100, 0, 0, 0, true, false)));
+        new ReportAggregator(
+            run.withLimits(
+                new RunDescription.Limits(
+                    100, 0, ScoreTarget.NONE, 0, true, false, Criterion.LOSS)));
     shared.add(report("a", 5, 2, 9));
     shared.add(finished(report("b", 5, 2, 30)));
     assertThat(shared.endReached(shared.progress())).as("390 of 400 updates").isEmpty();

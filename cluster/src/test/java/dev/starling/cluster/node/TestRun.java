@@ -92,7 +92,7 @@ public final class TestRun {
 
   /** Returns limits without early stopping; 0 means no limit. */
   public static RunDescription.Limits limits(long updates, double seconds) {
-    return new RunDescription.Limits(updates, seconds, 0, 0, false, false);
+    return RunDescription.Limits.of(updates, seconds);
   }
 
   /** Returns a whole table with an IID split. */

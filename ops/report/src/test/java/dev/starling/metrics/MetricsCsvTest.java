@@ -47,14 +47,14 @@ class MetricsCsvTest {
     String head = Files.readAllLines(write(List.of())).get(0);
 
     List<String> explained =
-        MetricsCsv.dictionary()
+        MetricsCsv.dictionary(List.of())
             .lines()
             .skip(1)
             .map(line -> line.substring(0, line.indexOf(',')))
             .toList();
 
     assertThat(explained).containsExactlyElementsOf(List.of(head.split(",", -1)));
-    assertThat(MetricsCsv.dictionary().lines().skip(1))
+    assertThat(MetricsCsv.dictionary(List.of()).lines().skip(1))
         .allMatch(line -> line.matches("\\w+,[^,\"]+,\"[^\"]+\""));
   }
 

@@ -11,6 +11,7 @@ import dev.starling.summary.SampleSummary;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,7 +104,7 @@ class RunDirectoryTest {
     }
 
     assertThat(run.readMetrics()).isEqualTo(SampleRun.rows(0.01, 7));
-    assertThat(run.metricsColumns()).hasContent(MetricsCsv.dictionary());
+    assertThat(run.metricsColumns()).hasContent(MetricsCsv.dictionary(List.of()));
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.commons.io.function.IORunnable;
@@ -25,6 +26,40 @@ public record CsvLog(Path file, List<String> header, String remedy) {
   public List<String> lines() {
     String text = exists() ? RecordedLines.text(file) : "";
     return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+  }
+
+  /**
+   * Rearranges lines that a version with fewer columns has written; the new cells are empty.
+   *
+   * @param identifying the number of first columns, which must be the same
+   * @return empty if those differ, or if a stored column is unknown
+   */
+  public Optional<List<String>> inCurrentColumns(List<String> lines, int identifying) {
+    List<String> stored = lines.isEmpty() ? header : CommaLine.cells(lines.getFirst());
+    if (stored.equals(header)) {
+      return Optional.of(lines);
+    }
+    if (stored.size() < identifying
+        || !stored.subList(0, identifying).equals(header.subList(0, identifying))
+        || !header.containsAll(stored)) {
+      return Optional.empty();
+    }
+    return Optional.of(lines.stream().map(line -> rearranged(line, stored)).toList());
+  }
+
+  /** Leaves a damaged line to {@link #forEachRow}, which reports it. */
+  private String rearranged(String line, List<String> stored) {
+    try {
+      List<String> cells = CommaLine.cells(line);
+      return cells.size() != stored.size()
+          ? line
+          : CommaLine.of(
+              header.stream()
+                  .map(name -> stored.contains(name) ? cells.get(stored.indexOf(name)) : "")
+                  .toList());
+    } catch (IllegalArgumentException damaged) {
+      return line;
+    }
   }
 
   public boolean exists() {

@@ -8,6 +8,11 @@ record CustomFigure(String key, String title) implements SweptFigure {
   }
 
   @Override
+  public boolean hasCurve() {
+    return true;
+  }
+
+  @Override
   public boolean isRanked() {
     return false;
   }

@@ -98,7 +98,7 @@ public final class ExperimentFile {
     SweepEngine engine =
         engines
             .get(file.choice("engine", "staleness", List.copyOf(engines.keySet())))
-            .withMetricsOf(algorithmNames(), file::place);
+            .withMetricsOf(this::valuesOf, file::place);
     List<SweptFigure> figures = figures(engine);
     boolean reportsRefusals = file.choice("refusals", "end", List.of("end", "told")).equals("told");
     SweepPoints made =
@@ -140,14 +140,14 @@ public final class ExperimentFile {
                     .setFormatted(true)));
   }
 
-  /** Returns every value of {@code algorithm.name} in the sweep, the arms and the from blocks. */
-  private List<ConfigValue> algorithmNames() {
+  /** Returns every value of a key in the sweep, the arms and the from blocks. */
+  private List<ConfigValue> valuesOf(String key) {
     List<ConfigObject> blocks =
         new ArrayList<>(List.of(file.object(file.optional("sweep"), "sweep")));
     blocks.addAll(file.blocks("arms", List.of()));
     blocks.addAll(file.blocks("from", List.of()));
     return blocks.stream()
-        .flatMap(block -> Stream.ofNullable(ExperimentText.leaves(block, "").get("algorithm.name")))
+        .flatMap(block -> Stream.ofNullable(ExperimentText.leaves(block, "").get(key)))
         .flatMap(value -> ExperimentText.entries(value).stream())
         .toList();
   }

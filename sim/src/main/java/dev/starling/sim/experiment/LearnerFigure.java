@@ -44,7 +44,9 @@ public enum LearnerFigure implements SweptFigure {
   LINK_MEGABYTES("traffic on a machine's link (MB)"),
   /** The time that one learner needs for the worst learner's test loss, over the run's time. */
   SPEED_UP("speed-up over one learner at equal test loss"),
-  MEAN_ACCURACY("final test accuracy, mean over the learners (%)");
+  MEAN_ACCURACY("final test accuracy, mean over the learners (%)"),
+  MEAN_MODEL_LOSS("final test loss of the mean model"),
+  MEAN_MODEL_ACCURACY("final test accuracy of the mean model (%)");
 
   private final String title;
 
@@ -83,7 +85,7 @@ public enum LearnerFigure implements SweptFigure {
   @Override
   public String unit() {
     return switch (this) {
-      case WORST_ACCURACY, MEAN_ACCURACY -> "%";
+      case WORST_ACCURACY, MEAN_ACCURACY, MEAN_MODEL_ACCURACY -> "%";
       case SETTLING, SILENCE -> "s";
       default -> "";
     };
@@ -108,7 +110,29 @@ public enum LearnerFigure implements SweptFigure {
   }
 
   private boolean isAccuracy() {
-    return this == WORST_ACCURACY || this == MEAN_ACCURACY;
+    return this == WORST_ACCURACY || this == MEAN_ACCURACY || this == MEAN_MODEL_ACCURACY;
+  }
+
+  /** Returns whether the metric is a loss or an accuracy. */
+  public boolean isScore() {
+    return isAccuracy() || this == MEAN_LOSS || this == WORST_LOSS || this == MEAN_MODEL_LOSS;
+  }
+
+  private boolean isOfMeanModel() {
+    return this == MEAN_MODEL_LOSS || this == MEAN_MODEL_ACCURACY;
+  }
+
+  @Override
+  public boolean hasCurve() {
+    return isScore() || this == DISAGREEMENT;
+  }
+
+  /** Returns whether every run records the metric, because it costs nothing more. */
+  public boolean isAlwaysMeasured() {
+    return hasCurve()
+        || List.of(
+                STALENESS, STEP_STALENESS, MEGABYTES, SECONDS, STEP_SIZE, UPDATES, STEPS_PER_UPDATE)
+            .contains(this);
   }
 
   /**
@@ -145,13 +169,14 @@ public enum LearnerFigure implements SweptFigure {
 
   /** Returns whether the metric also exists for methods other than gossip. */
   boolean isOfEveryMethod() {
-    return this == MEAN_LOSS || this == WORST_LOSS || this == MEGABYTES || isAccuracy();
+    return this == MEGABYTES || (isScore() && !isOfMeanModel());
   }
 
   /** Returns whether the metric looks into all learners at one instant, or needs further runs. */
   public boolean needsSimulator() {
     return needsQuadratic()
         || needsMachines()
+        || isOfMeanModel()
         || List.of(SILENCE, DECAY, STRAGGLER_SECONDS, SPEED_UP).contains(this);
   }
 

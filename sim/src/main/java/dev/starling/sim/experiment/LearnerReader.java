@@ -10,7 +10,6 @@ import dev.starling.config.RateFormula;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,18 +73,13 @@ final class LearnerReader {
     double accuracy = number(LearnerSweep.TARGET_ACCURACY, learners, lambda, 0);
     try {
       List<String> condition = condition(texts.getOrDefault("algorithm.name", "gossip"));
-      Set<LearnerFigure> recorded = new HashSet<>(wanted);
-      if (method == TrialMethod.GOSSIP && !stepSizes().isEmpty()) {
-        // No key of the row shows the rate that the tuning has chosen.
-        recorded.add(LearnerFigure.STEP_SIZE);
-      }
       TrialPlan plan =
           new TrialPlan(
               overrides,
               method,
               burnIn,
               repeats,
-              Set.copyOf(recorded),
+              Set.copyOf(wanted),
               stepSizes(),
               factor,
               condition,

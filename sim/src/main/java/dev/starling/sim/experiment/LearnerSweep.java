@@ -2,15 +2,15 @@ package dev.starling.sim.experiment;
 
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
-import dev.starling.algorithm.custom.Metric;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
-import dev.starling.algorithm.registry.AlgorithmSpec;
+import dev.starling.check.Check;
 import dev.starling.config.AlgorithmKeys;
 import dev.starling.config.RateFormula;
 import dev.starling.config.RunConfigException;
 import dev.starling.data.partition.PartitionsFile;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.model.TorchSpec;
 import dev.starling.stored.Releases;
 import dev.starling.stored.RunMigration;
 import java.nio.file.Path;
@@ -57,13 +57,13 @@ final class LearnerSweep implements SweepEngine {
           new RunKey(TARGET_ACCURACY, "test accuracy that the worst learner must reach"));
 
   private final TrialHost host;
-  private final List<CustomFigure> customFigures;
+  private final List<SweptFigure> customFigures;
 
   LearnerSweep(TrialHost host) {
     this(host, List.of());
   }
 
-  private LearnerSweep(TrialHost host, List<CustomFigure> customFigures) {
+  private LearnerSweep(TrialHost host, List<SweptFigure> customFigures) {
     this.host = host;
     this.customFigures = customFigures;
   }
@@ -126,31 +126,47 @@ final class LearnerSweep implements SweepEngine {
   /** Classes that declare the same name share the metric, under the first one's title. */
   @Override
   public SweepEngine withMetricsOf(
-      List<ConfigValue> algorithmNames, Function<ConfigOrigin, String> place) {
-    Map<String, CustomFigure> found = new TreeMap<>();
-    for (ConfigValue value : algorithmNames) {
-      String name = ExperimentText.text(value);
-      List<Metric> metrics;
-      try {
-        metrics = AlgorithmRegistry.find(name).map(AlgorithmSpec::metrics).orElse(List.of());
-      } catch (IllegalArgumentException unusable) {
-        throw new RunConfigException(place.apply(value.origin()) + unusable.getMessage(), unusable);
-      }
-      for (Metric metric : metrics) {
-        CustomFigure figure = new CustomFigure(metric.name(), metric.title());
-        if (isTaken(figure.column())) {
+      Function<String, List<ConfigValue>> valuesOf, Function<ConfigOrigin, String> place) {
+    Map<String, SweptFigure> found = new TreeMap<>();
+    for (Key<String> key : List.of(Keys.ALGORITHM, Keys.MODEL)) {
+      for (ConfigValue value : valuesOf.apply(key.name())) {
+        String name = ExperimentText.text(value);
+        try {
+          for (SweptFigure figure : key.equals(Keys.MODEL) ? ofModel(name) : ofAlgorithm(name)) {
+            Check.argument(
+                !isTaken(figure.column()),
+                "%s declares the metric %s, but the results already have such a column; rename it",
+                name,
+                figure.key());
+            found.putIfAbsent(figure.key(), figure);
+          }
+        } catch (IllegalArgumentException unusable) {
           throw new RunConfigException(
-              "%s%s declares the metric %s, but the results already have such a column; rename it"
-                  .formatted(place.apply(value.origin()), name, metric.name()));
+              place.apply(value.origin()) + unusable.getMessage(), unusable);
         }
-        found.putIfAbsent(metric.name(), figure);
       }
     }
     return new LearnerSweep(host, List.copyOf(found.values()));
   }
 
+  private static List<? extends SweptFigure> ofAlgorithm(String name) {
+    return AlgorithmRegistry.find(name).stream()
+        .flatMap(spec -> spec.metrics().stream())
+        .map(metric -> new CustomFigure(metric.name(), metric.title()))
+        .toList();
+  }
+
+  private static List<? extends SweptFigure> ofModel(String name) {
+    return TorchSpec.metricsOf(name).stream().flatMap(ModelMetricFigure::of).toList();
+  }
+
+  @Override
+  public boolean recordsRecipes() {
+    return true;
+  }
+
   private boolean isTaken(String column) {
-    return List.of("arm", "seed", "theory_kind", SHORTFALL.column(), Releases.COLUMN)
+    return List.of("arm", "seed", "theory_kind", "recipe", SHORTFALL.column(), Releases.COLUMN)
             .contains(column)
         || column.endsWith("_theory")
         || column.startsWith("algorithm_")
@@ -160,11 +176,16 @@ final class LearnerSweep implements SweepEngine {
 
   @Override
   public Trial trial(PointSettings settings, long seed, Set<SweptFigure> wanted) {
+    // A user's metrics have their curves along with the loss.
+    boolean wantsCustom = customFigures.stream().anyMatch(wanted::contains);
     List<LearnerFigure> measured =
-        Arrays.stream(LearnerFigure.values()).filter(wanted::contains).toList();
+        Arrays.stream(LearnerFigure.values())
+            .filter(
+                each -> wanted.contains(each) || (wantsCustom && each == LearnerFigure.MEAN_LOSS))
+            .toList();
     Trial trial = new LearnerReader(settings).trial(host, measured, figures(), checks(), seed);
-    for (CustomFigure figure : customFigures) {
-      if (trial.isRealTime() && wanted.contains(figure)) {
+    for (SweptFigure figure : customFigures) {
+      if (figure instanceof CustomFigure && trial.isRealTime() && wanted.contains(figure)) {
         throw settings.placed(figure.refusalInRealTime());
       }
     }

@@ -4,17 +4,22 @@ import dev.starling.baseline.BaselineProgress;
 import dev.starling.baseline.CentralisedSgd;
 import dev.starling.baseline.LocalOnlyBaseline;
 import dev.starling.config.IdleKey;
+import dev.starling.config.Recipe;
+import dev.starling.config.RunConfig;
 import dev.starling.keys.Keys;
+import dev.starling.measure.LearnerScore;
+import dev.starling.measure.ValidationPoint;
+import dev.starling.model.Criterion;
 import dev.starling.model.Evaluation;
 import dev.starling.run.ModuleChecks;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
 import dev.starling.sim.staleness.StalenessTheory;
+import dev.starling.sim.trial.ScoreFigures;
+import dev.starling.summary.SummaryJson;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -214,11 +219,16 @@ record LearnerTrial(
       return notes;
     }
     TrialPlan.Target target = plan.target(plan.config(0).describe("trial"));
+    Criterion criterion = target.score().criterion();
+    BigDecimal value = BigDecimal.valueOf(target.score().value());
     notes.add(
-        "The target is a %s accuracy of %s %%."
+        "The target is a %s %s of %s."
             .formatted(
                 target.endsRun() ? "validation" : "test",
-                BigDecimal.valueOf(target.accuracy()).movePointRight(2).toPlainString()));
+                criterion.name(),
+                criterion.equals(Criterion.ACCURACY)
+                    ? value.movePointRight(2).toPlainString() + " %"
+                    : value.toPlainString()));
     return notes;
   }
 
@@ -239,14 +249,15 @@ record LearnerTrial(
   /** Has no curve, because the simulated traffic is not that of the ring all-reduce. */
   private TrialMeasurement synchronous(long seed) {
     SynchronousAveraging averaging = new SynchronousAveraging(plan.config(seed).describe("trial"));
-    Map<String, Double> measured = host.run(averaging.inRounds(plan), seed).figures();
-    return new TrialMeasurement(measured, TrialCurve.NONE)
+    TrialMeasurement measured = host.run(averaging.inRounds(plan), seed);
+    return new TrialMeasurement(measured.figures(), TrialCurve.NONE, measured.recipe())
         .with(LearnerFigure.MEGABYTES, averaging.bytes() / 1e6);
   }
 
   private TrialMeasurement baseline(long seed) {
-    RunAssembly assembly = RunAssembly.open(plan.config(seed).describe("trial"));
-    ModuleChecks.beforeTraining(assembly);
+    RunConfig config = plan.config(seed);
+    RunAssembly assembly = RunAssembly.open(config.describe("trial"));
+    Optional<String> optimizer = ModuleChecks.beforeTraining(assembly);
     RunDescription run = assembly.description();
     long updates = run.limits().updates();
     BaselineProgress progress = new BaselineProgress(Long.MAX_VALUE, share -> {});
@@ -255,21 +266,16 @@ record LearnerTrial(
         plan.method() == TrialMethod.CENTRALISED
             ? List.of(new CentralisedSgd(assembly, seconds).train(updates, progress).test())
             : isolated(assembly, updates, seconds, progress);
-    double[] losses = scores.stream().mapToDouble(Evaluation::loss).toArray();
-    DoubleSummaryStatistics percent =
-        scores.stream().mapToDouble(score -> 100 * score.accuracy()).summaryStatistics();
-    TrialMeasurement measured =
-        NOTHING
-            .with(LearnerFigure.MEAN_LOSS, Arrays.stream(losses).average().orElseThrow())
-            .with(LearnerFigure.WORST_LOSS, Arrays.stream(losses).max().orElseThrow())
-            .with(LearnerFigure.MEGABYTES, 0);
-    if (plan.figures().contains(LearnerFigure.MEAN_ACCURACY)) {
-      measured = measured.with(LearnerFigure.MEAN_ACCURACY, percent.getAverage());
-    }
-    if (plan.figures().contains(LearnerFigure.WORST_ACCURACY)) {
-      measured = measured.with(LearnerFigure.WORST_ACCURACY, percent.getMin());
-    }
-    return measured;
+    List<LearnerScore> learners =
+        scores.stream()
+            .map(
+                each -> new LearnerScore(0, updates, each, false, Double.NaN, ValidationPoint.NONE))
+            .toList();
+    Map<String, String> recipe = Recipe.of(config, optimizer);
+    recipe.keySet().removeIf(key -> key.startsWith("algorithm.") || key.startsWith("gossip."));
+    return new TrialMeasurement(
+            ScoreFigures.of(run, learners, Evaluation.NONE), TrialCurve.NONE, recipe)
+        .with(LearnerFigure.MEGABYTES, 0);
   }
 
   private static List<Evaluation> isolated(
@@ -296,6 +302,7 @@ record LearnerTrial(
             .toList(),
         figures.stream().map(measured::get).toList(),
         figures.stream().map(figure -> theory.getOrDefault(figure, Double.NaN)).toList(),
-        measured.curve());
+        measured.curve(),
+        run.recipe().isEmpty() ? "" : SummaryJson.line(run.recipe()));
   }
 }

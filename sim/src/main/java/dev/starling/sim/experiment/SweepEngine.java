@@ -49,13 +49,24 @@ public interface SweepEngine {
   List<SweptFigure> figures();
 
   /**
-   * Returns this engine with the further metrics that the algorithms of a file declare.
+   * Returns this engine with the further metrics that the algorithms and models of a file declare.
    *
+   * @param valuesOf returns all values that the file gives a key
    * @throws RunConfigException with location and key, if such a metric's name is taken
    */
   default SweepEngine withMetricsOf(
-      List<ConfigValue> algorithmNames, Function<ConfigOrigin, String> place) {
+      Function<String, List<ConfigValue>> valuesOf, Function<ConfigOrigin, String> place) {
     return this;
+  }
+
+  /** Returns whether a row also lists the hyperparameters that its run has used. */
+  default boolean recordsRecipes() {
+    return false;
+  }
+
+  /** Returns the metrics that can have a curve. */
+  default List<SweptFigure> curves() {
+    return figures().stream().filter(SweptFigure::hasCurve).toList();
   }
 
   /** Returns the diagnostic columns that a row has in addition to its metrics. */

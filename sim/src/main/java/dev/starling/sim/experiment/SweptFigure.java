@@ -52,6 +52,11 @@ public interface SweptFigure {
     return true;
   }
 
+  /** Returns whether runs that evaluate as they train record a curve of this metric. */
+  default boolean hasCurve() {
+    return false;
+  }
+
   /** Returns the error for a metric that only the simulator can observe. */
   default IllegalArgumentException refusalInRealTime() {
     return new IllegalArgumentException("measure: " + key() + " is measured only in virtual time");

@@ -2,6 +2,7 @@ package dev.starling.sim.experiment;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.LongStream;
 
 /**
@@ -13,14 +14,6 @@ public record TrialCurve(List<Sample> samples) {
   public static final TrialCurve NONE = new TrialCurve(List.of());
 
   private static final int MAX_SAMPLES = 200;
-
-  /** The metrics that have a curve, in the order of {@link Sample#scores}. */
-  public static final List<LearnerFigure> METRICS =
-      List.of(
-          LearnerFigure.MEAN_ACCURACY,
-          LearnerFigure.WORST_ACCURACY,
-          LearnerFigure.MEAN_LOSS,
-          LearnerFigure.WORST_LOSS);
 
   public TrialCurve {
     samples = List.copyOf(samples);
@@ -51,12 +44,12 @@ public record TrialCurve(List<Sample> samples) {
   /**
    * One evaluation.
    *
-   * @param scores by {@link #METRICS}, accuracies in percent; NaN if a learner has diverged, and
-   *     for the accuracy of a regression
+   * @param scores by the keys of their metrics, accuracies in percent; NaN or absent if a learner
+   *     has diverged, and for the accuracy of a regression
    */
-  public record Sample(double seconds, double steps, double megabytes, List<Double> scores) {
+  public record Sample(double seconds, double steps, double megabytes, Map<String, Double> scores) {
     public Sample {
-      scores = List.copyOf(scores);
+      scores = Map.copyOf(scores);
     }
 
     public double on(Axis axis) {
@@ -67,8 +60,8 @@ public record TrialCurve(List<Sample> samples) {
       };
     }
 
-    public double score(LearnerFigure metric) {
-      return scores.get(METRICS.indexOf(metric));
+    public double score(SweptFigure metric) {
+      return scores.getOrDefault(metric.key(), Double.NaN);
     }
   }
 
@@ -102,7 +95,7 @@ public record TrialCurve(List<Sample> samples) {
    *
    * @param position from {@link #start} to {@link #end}
    */
-  public double at(LearnerFigure metric, Axis axis, double position) {
+  public double at(SweptFigure metric, Axis axis, double position) {
     int index = samples.size() - 1;
     while (samples.get(index).on(axis) > position) {
       index--;

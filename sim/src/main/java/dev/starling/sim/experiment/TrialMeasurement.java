@@ -10,9 +10,20 @@ import java.util.stream.IntStream;
  * The result of a plan for one seed.
  *
  * @param figures by key, including the metrics that a user's algorithm has recorded
+ * @param recipe see {@link dev.starling.config.Recipe}
  */
-public record TrialMeasurement(Map<String, Double> figures, TrialCurve curve) {
-  /** Runs the plan's repeats, and returns the means of their metrics with the first one's curve. */
+public record TrialMeasurement(
+    Map<String, Double> figures, TrialCurve curve, Map<String, String> recipe) {
+  /** Creates a measurement without a recipe. */
+  public TrialMeasurement(Map<String, Double> figures, TrialCurve curve) {
+    this(figures, curve, Map.of());
+  }
+
+  public TrialMeasurement withRecipe(Map<String, String> used) {
+    return new TrialMeasurement(figures, curve, used);
+  }
+
+  /** Runs the plan's repeats, and returns the means of their metrics, and the rest of the first. */
   public static TrialMeasurement mean(
       TrialPlan plan, long seed, LongFunction<TrialMeasurement> run) {
     List<TrialMeasurement> repeats =
@@ -25,7 +36,7 @@ public record TrialMeasurement(Map<String, Double> figures, TrialCurve curve) {
       }
       means.put(key, mean);
     }
-    return new TrialMeasurement(means, repeats.get(0).curve);
+    return new TrialMeasurement(means, repeats.get(0).curve, repeats.get(0).recipe);
   }
 
   /** Returns NaN for a metric that was not measured. */
@@ -36,6 +47,6 @@ public record TrialMeasurement(Map<String, Double> figures, TrialCurve curve) {
   public TrialMeasurement with(SweptFigure figure, double value) {
     Map<String, Double> all = new HashMap<>(figures);
     all.put(figure.key(), value);
-    return new TrialMeasurement(all, curve);
+    return new TrialMeasurement(all, curve, recipe);
   }
 }

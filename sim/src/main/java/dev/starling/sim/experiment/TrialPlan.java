@@ -4,10 +4,14 @@ import dev.starling.config.ExperimentConfig;
 import dev.starling.config.IdleKey;
 import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
+import dev.starling.model.Criterion;
 import dev.starling.run.RunDescription;
+import dev.starling.run.ScoreTarget;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -111,9 +115,14 @@ public record TrialPlan(
     return figures.stream().anyMatch(LearnerFigure::needsTarget);
   }
 
-  /** Returns whether the plan measures the quality of models, which has a learning curve. */
+  /** Returns whether the plan measures the quality of models. */
   public boolean scoresModels() {
-    return needsTarget() || TrialCurve.METRICS.stream().anyMatch(figures::contains);
+    return needsTarget() || figures.stream().anyMatch(LearnerFigure::isScore);
+  }
+
+  /** Returns whether a metric of the plan has a curve. */
+  public boolean hasCurves() {
+    return needsTarget() || figures.stream().anyMatch(LearnerFigure::hasCurve);
   }
 
   /** Returns a copy without the overrides of its condition. */
@@ -141,19 +150,23 @@ public record TrialPlan(
   }
 
   /**
-   * The accuracy that the worst learner must reach.
+   * The score that the worst learner must reach.
    *
-   * @param endsRun whether it is the validation accuracy of {@code run.until}, not a test accuracy
+   * @param endsRun whether it is the validation score of {@code run.until}, not a test accuracy
    */
-  public record Target(double accuracy, boolean endsRun) {}
+  public record Target(ScoreTarget score, boolean endsRun) {
+    static Target onTest(double accuracy) {
+      return new Target(new ScoreTarget(Criterion.ACCURACY, accuracy), false);
+    }
+  }
 
   /** Returns the target of the time to accuracy in a run of this plan. */
   public Target target(RunDescription run) {
     if (targetAccuracy > 0) {
-      return new Target(targetAccuracy, false);
+      return Target.onTest(targetAccuracy);
     }
-    double until = run.limits().untilAccuracy();
-    return until > 0 ? new Target(until, true) : new Target(DEFAULT_TARGET_ACCURACY, false);
+    ScoreTarget until = run.limits().until();
+    return until.isPresent() ? new Target(until, true) : Target.onTest(DEFAULT_TARGET_ACCURACY);
   }
 
   /** Returns the seed of repeat {@code k}, counted from 0; repeat 0 uses {@code seed} itself. */
@@ -177,6 +190,15 @@ public record TrialPlan(
   /** Returns the stated settings that have no effect. */
   public List<IdleKey> idleKeys(RunCommand command) {
     return ExperimentConfig.load(keys(0)).idleKeys(command);
+  }
+
+  /** Returns the keys of the run with this seed; a later value replaces an earlier one. */
+  public Map<String, String> settings(long seed) {
+    Map<String, String> all = new LinkedHashMap<>();
+    keys(seed).stream()
+        .map(each -> each.split("=", 2))
+        .forEach(parts -> all.put(parts[0].strip(), parts[parts.length - 1].strip()));
+    return all;
   }
 
   private List<String> keys(long seed) {

@@ -11,13 +11,15 @@ import java.util.List;
  * @param measured in the order of the engine's metrics; NaN if not measured
  * @param theory in the order of the engine's metrics; NaN if there is no prediction
  * @param curve the run's learning curve, which may be empty
+ * @param recipe the hyperparameters that the run has used, as JSON; empty if they are unknown
  */
 public record TrialResult(
     StalenessTheory.Kind kind,
     List<Double> checks,
     List<Double> measured,
     List<Double> theory,
-    TrialCurve curve) {
+    TrialCurve curve,
+    String recipe) {
   /** Copies the lists. */
   public TrialResult {
     checks = List.copyOf(checks);
@@ -25,10 +27,10 @@ public record TrialResult(
     theory = List.copyOf(theory);
   }
 
-  /** Creates a result without a learning curve. */
+  /** Creates a result without a learning curve and a recipe. */
   public TrialResult(
       StalenessTheory.Kind kind, List<Double> checks, List<Double> measured, List<Double> theory) {
-    this(kind, checks, measured, theory, TrialCurve.NONE);
+    this(kind, checks, measured, theory, TrialCurve.NONE, "");
   }
 
   /** Returns whether this was a run in real time that did not sustain its rates. */
@@ -38,6 +40,6 @@ public record TrialResult(
   }
 
   public TrialResult withCurve(TrialCurve other) {
-    return new TrialResult(kind, checks, measured, theory, other);
+    return new TrialResult(kind, checks, measured, theory, other, recipe);
   }
 }

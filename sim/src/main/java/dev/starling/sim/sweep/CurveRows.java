@@ -4,6 +4,7 @@ import dev.starling.config.RunConfigException;
 import dev.starling.data.text.CsvText;
 import dev.starling.sim.experiment.CsvLog;
 import dev.starling.sim.experiment.Experiment;
+import dev.starling.sim.experiment.SweptFigure;
 import dev.starling.sim.experiment.TrialCurve;
 import dev.starling.sim.experiment.TrialCurve.Axis;
 import dev.starling.sim.experiment.TrialCurve.Sample;
@@ -27,6 +28,7 @@ final class CurveRows {
 
   private final CsvLog log;
   private final int identityCells;
+  private final List<SweptFigure> metrics;
 
   /** By the run's identity as it is written. */
   private final Map<List<String>, List<Sample>> curves = new HashMap<>();
@@ -36,7 +38,8 @@ final class CurveRows {
     header.add("seed");
     identityCells = header.size();
     Stream.of(Axis.values()).forEach(axis -> header.add(axis.key()));
-    TrialCurve.METRICS.forEach(metric -> header.add(metric.column()));
+    metrics = experiment.engine().curves();
+    metrics.forEach(metric -> header.add(metric.column()));
     log =
         new CsvLog(
             directory.resolve(FILE), header, "; remove the file to go on without its curves");
@@ -51,17 +54,21 @@ final class CurveRows {
   void resume(Collection<List<String>> finished) {
     Set<List<String>> kept = finished.stream().map(CurveRows::asText).collect(Collectors.toSet());
     if (!kept.isEmpty()) {
-      log.forEachRow(log.lines(), cells -> load(cells, kept));
+      List<String> lines = log.lines();
+      log.forEachRow(
+          log.inCurrentColumns(lines, identityCells).orElse(lines), cells -> load(cells, kept));
     }
     sort(List.copyOf(finished));
   }
 
   private void load(List<String> cells, Set<List<String>> kept) {
-
     List<String> run = List.copyOf(cells.subList(0, identityCells));
     if (kept.contains(run)) {
       List<Double> numbers = cells.stream().skip(run.size()).map(SweepRow::number).toList();
-      List<Double> scores = numbers.subList(Axis.values().length, numbers.size());
+      Map<String, Double> scores = new HashMap<>();
+      for (int i = 0; i < metrics.size(); i++) {
+        scores.put(metrics.get(i).key(), numbers.get(Axis.values().length + i));
+      }
       curves
           .computeIfAbsent(run, any -> new ArrayList<>())
           .add(new Sample(numbers.get(0), numbers.get(1), numbers.get(2), scores));
@@ -88,7 +95,8 @@ final class CurveRows {
   private Stream<List<String>> rows(List<String> identity) {
     return of(identity).samples().stream()
         .map(sample ->
-            Stream.concat(Stream.of(Axis.values()).map(sample::on), sample.scores().stream()))
+            Stream.concat(
+                Stream.of(Axis.values()).map(sample::on), metrics.stream().map(sample::score)))
         .map(numbers ->
             Stream.concat(asText(identity).stream(), numbers.map(SweepRow::cell)).toList());
   }

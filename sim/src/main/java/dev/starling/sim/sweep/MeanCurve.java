@@ -5,8 +5,8 @@ import static dev.starling.sim.sweep.ResultColumn.ofNumber;
 import dev.starling.keys.Keys;
 import dev.starling.sim.experiment.CsvLog;
 import dev.starling.sim.experiment.Experiment;
-import dev.starling.sim.experiment.LearnerFigure;
 import dev.starling.sim.experiment.SweepPoint;
+import dev.starling.sim.experiment.SweptFigure;
 import dev.starling.sim.experiment.TrialCurve;
 import dev.starling.sim.experiment.TrialCurve.Axis;
 import dev.starling.sim.experiment.TrialResult;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param values by ascending position, at least two
  */
-public record MeanCurve(SweepPoint point, LearnerFigure metric, Axis axis, List<Value> values) {
+public record MeanCurve(SweepPoint point, SweptFigure metric, Axis axis, List<Value> values) {
   public static final String FILE = "curves.csv";
 
   private static final int POSITIONS = 50;
@@ -76,7 +76,7 @@ public record MeanCurve(SweepPoint point, LearnerFigure metric, Axis axis, List<
               .map(TrialResult::curve)
               .filter(curve -> !curve.isEmpty())
               .toList();
-      for (LearnerFigure metric : TrialCurve.METRICS) {
+      for (SweptFigure metric : sweep.experiment().engine().curves()) {
         for (Axis axis : Axis.values()) {
           List<Value> values = average(seeds, metric, axis);
           if (values.size() > 1) {
@@ -91,11 +91,11 @@ public record MeanCurve(SweepPoint point, LearnerFigure metric, Axis axis, List<
   /** Returns whether an experiment states an interval of evaluation and a metric with a curve. */
   public static boolean areRequested(Experiment experiment) {
     return experiment.keys().stream().anyMatch(key -> key.key().equals(Keys.EVALUATION.name()))
-        && TrialCurve.METRICS.stream().anyMatch(experiment.figures()::contains);
+        && experiment.figures().stream().anyMatch(SweptFigure::hasCurve);
   }
 
   /** Averages non-empty curves, and leaves out the positions at which a seed has no score. */
-  static List<Value> average(List<TrialCurve> seeds, LearnerFigure metric, Axis axis) {
+  static List<Value> average(List<TrialCurve> seeds, SweptFigure metric, Axis axis) {
     double start = seeds.stream().mapToDouble(curve -> curve.start(axis)).max().orElse(0);
     double end = seeds.stream().mapToDouble(curve -> curve.end(axis)).min().orElse(0);
     if (end <= start) {
@@ -138,17 +138,19 @@ public record MeanCurve(SweepPoint point, LearnerFigure metric, Axis axis, List<
   }
 
   /** Returns the lines of {@code columns.csv} for the two files of curves. */
-  public static String dictionary() {
+  public static String dictionary(Experiment experiment) {
     List<List<String>> lines = new ArrayList<>();
     Stream.of(Axis.values())
         .forEach(axis -> lines.add(List.of(CurveRows.FILE, axis.key(), axis.title())));
-    TrialCurve.METRICS.forEach(
-        metric -> lines.add(List.of(CurveRows.FILE, metric.column(), title(metric))));
+    experiment
+        .engine()
+        .curves()
+        .forEach(metric -> lines.add(List.of(CurveRows.FILE, metric.column(), title(metric))));
     return CsvLog.text(lines) + ResultColumn.dictionary(FILE, COLUMNS);
   }
 
   /** Returns the description of a metric as it is measured during a run. */
-  public static String title(LearnerFigure metric) {
-    return metric.title().replace("final test", "validation");
+  public static String title(SweptFigure metric) {
+    return metric.title().replace("final test", "validation").replaceFirst("^final ", "");
   }
 }

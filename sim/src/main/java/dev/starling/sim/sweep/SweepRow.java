@@ -3,6 +3,7 @@ package dev.starling.sim.sweep;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepPoint;
 import dev.starling.sim.experiment.SweptFigure;
+import dev.starling.sim.experiment.TrialCurve;
 import dev.starling.sim.experiment.TrialResult;
 import dev.starling.sim.staleness.StalenessTheory;
 import dev.starling.stored.Releases;
@@ -41,17 +42,24 @@ record SweepRow(List<String> identity, TrialResult result, String release) {
       columns.put(figure.column(), figure.title() + "; empty if not measured");
       columns.put(figure.column() + "_theory", "analytical prediction; empty if there is none");
     }
+    if (experiment.engine().recordsRecipes()) {
+      columns.put(
+          "recipe", "JSON with the hyperparameters that were used: stated, derived or tuned");
+    }
     columns.put(Releases.COLUMN, "version of Starling that made the run");
     return columns;
   }
 
-  List<String> cells() {
+  List<String> cells(Experiment experiment) {
     List<String> cells = new ArrayList<>(identity);
     cells.add(kindName(result.kind()));
     result.checks().forEach(check -> cells.add(cell(check)));
     for (int i = 0; i < result.measured().size(); i++) {
       cells.add(cell(result.measured().get(i)));
       cells.add(cell(result.theory().get(i)));
+    }
+    if (experiment.engine().recordsRecipes()) {
+      cells.add(result.recipe());
     }
     cells.add(release);
     return cells;
@@ -61,10 +69,10 @@ record SweepRow(List<String> identity, TrialResult result, String release) {
   static SweepRow parse(Experiment experiment, List<String> cells) {
     int identity = experiment.keys().size() + 2;
     int figures = identity + 1 + experiment.engine().checks().size();
-    int release = cells.size() - 1;
+    int end = figures + 2 * experiment.engine().figures().size();
     List<Double> measured = new ArrayList<>();
     List<Double> theory = new ArrayList<>();
-    for (int i = figures; i < release; i += 2) {
+    for (int i = figures; i < end; i += 2) {
       measured.add(number(cells.get(i)));
       theory.add(number(cells.get(i + 1)));
     }
@@ -73,8 +81,10 @@ record SweepRow(List<String> identity, TrialResult result, String release) {
             StalenessTheory.Kind.valueOf(cells.get(identity).toUpperCase(Locale.ROOT)),
             cells.subList(identity + 1, figures).stream().map(SweepRow::number).toList(),
             measured,
-            theory);
-    return new SweepRow(List.copyOf(cells.subList(0, identity)), result, cells.get(release));
+            theory,
+            TrialCurve.NONE,
+            experiment.engine().recordsRecipes() ? cells.get(end) : "");
+    return new SweepRow(List.copyOf(cells.subList(0, identity)), result, cells.getLast());
   }
 
   /** Formats a number at full precision, and NaN as an empty cell. */

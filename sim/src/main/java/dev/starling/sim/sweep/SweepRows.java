@@ -1,7 +1,6 @@
 package dev.starling.sim.sweep;
 
 import dev.starling.config.RunConfigException;
-import dev.starling.data.text.CommaLine;
 import dev.starling.sim.experiment.CsvLog;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepPoint;
@@ -71,18 +70,9 @@ public final class SweepRows {
 
   /** Returns the stored lines with today's columns; empty if they have others. */
   private static Optional<List<String>> currentLines(CsvLog log) {
-    List<String> lines = Releases.withColumn(log.lines(), log.file().toAbsolutePath().getParent());
-    List<String> stored = lines.isEmpty() ? log.header() : CommaLine.cells(lines.get(0));
-    int missing = log.header().size() - stored.size();
-    int shared = stored.size() - 1;
-    if (missing < 0 || !stored.subList(0, shared).equals(log.header().subList(0, shared))) {
-      return Optional.empty();
-    }
-    // A version with fewer metrics has no cells for the last ones, which precede the release.
-    return Optional.of(
-        lines.stream()
-            .map(line -> line.replaceFirst(",[^,]*$", ",".repeat(missing) + "$0"))
-            .toList());
+    return log.inCurrentColumns(
+        Releases.withColumn(log.lines(), log.file().toAbsolutePath().getParent()),
+        log.header().indexOf("theory_kind") + 1);
   }
 
   private void read() {
@@ -101,7 +91,7 @@ public final class SweepRows {
           }
           rows.put(row.identity(), row);
         });
-    log.replace(rows.values().stream().map(SweepRow::cells).toList());
+    log.replace(rows.values().stream().map(row -> row.cells(experiment)).toList());
   }
 
   Path directory() {
@@ -127,7 +117,7 @@ public final class SweepRows {
     SweepRow row = new SweepRow(SweepRow.identity(experiment, point, seed), result, release);
     rows.put(row.identity(), row);
     curves.append(row.identity(), result.curve());
-    log.append(List.of(row.cells()));
+    log.append(List.of(row.cells(experiment)));
   }
 
   /**
@@ -136,7 +126,7 @@ public final class SweepRows {
    */
   public FinishedSweep finish() {
     List<List<String>> planned = experiment.points().stream().flatMap(this::identities).toList();
-    log.replace(planned.stream().map(identity -> rows.get(identity).cells()).toList());
+    log.replace(planned.stream().map(identity -> rows.get(identity).cells(experiment)).toList());
     curves.sort(planned.stream().distinct().toList());
     List<String> releases =
         rows.values().stream().map(SweepRow::release).distinct().sorted().toList();

@@ -1,14 +1,21 @@
 package dev.starling.sim.trial;
 
 import dev.starling.config.IdleKey;
+import dev.starling.config.Recipe;
 import dev.starling.config.RunCommand;
 import dev.starling.config.RunConfig;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LaneCounter;
+import dev.starling.measure.MetricSpread;
 import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.model.Evaluation;
+import dev.starling.model.TorchSpec;
+import dev.starling.run.ModuleChecks;
+import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.experiment.LearnerFigure;
+import dev.starling.sim.experiment.ModelMetricFigure;
 import dev.starling.sim.experiment.SweepEngine;
 import dev.starling.sim.experiment.SweptFigure;
 import dev.starling.sim.experiment.TrialCurve;
@@ -25,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Executes the training runs of experiments on real nodes, one at a time.
@@ -102,49 +110,64 @@ public record RealTrials(VirtualTrials simulator, Nodes nodes) implements TrialH
     RunConfig config = config(plan, seed);
     List<MetricsRow> rows = new ArrayList<>();
     List<TrialCurve.Sample> samples = new ArrayList<>();
+    Consumer<MetricsRow> output = simulator.output().rowsOf(plan, seed);
     RunMeasurements measured =
         nodes.train(
             config,
             (progress, row) -> {
               rows.add(row);
+              output.accept(row);
               if (!Double.isNaN(progress.lossMean())) {
                 samples.add(sample(progress, config.describe()));
               }
             });
     double shortfall = RateShortfall.of(measured).map(RateShortfall::share).orElse(0.0);
-    Map<String, Double> figures = new HashMap<>(Map.of(SweepEngine.SHORTFALL.column(), shortfall));
     RunFigures run =
         new RunFigures(
             measured,
             rows,
-            measured.test().stream()
-                .filter(score -> score.quarantined() || !Double.isNaN(score.loss()))
-                .toList(),
+            ScoreFigures.withModel(measured.test()),
             measured.totals().get(LearnerCounter.PUSHES_SENT),
             measured.totals().get(LaneCounter.BYTES_SENT));
-    plan.figures().forEach(figure -> figures.put(figure.key(), run.get(figure)));
+    Map<String, Double> figures = run.alwaysMeasured(Evaluation.NONE);
+    figures.put(SweepEngine.SHORTFALL.column(), shortfall);
+    plan.figures().forEach(figure -> figures.computeIfAbsent(figure.key(), _ -> run.get(figure)));
     if (plan.needsTarget() && measured.end() == RunEnd.ACCURACY) {
       figures.put(LearnerFigure.TARGET_SECONDS.key(), run.get(LearnerFigure.SECONDS));
       figures.put(LearnerFigure.TARGET_MEGABYTES.key(), run.get(LearnerFigure.MEGABYTES));
     }
     boolean hasCurve =
-        plan.scoresModels()
-            && !config.describe().measuring().limitsEvaluation()
-            && samples.size() > 1;
-    return new TrialMeasurement(figures, hasCurve ? TrialCurve.thinned(samples) : TrialCurve.NONE);
+        plan.hasCurves() && !config.describe().measuring().limitsEvaluation() && samples.size() > 1;
+    Optional<String> optimizer =
+        TorchSpec.namesOptimizer(measured.run().model())
+            ? ModuleChecks.describeOptimizer(RunAssembly.open(config.describe()))
+            : Optional.empty();
+    return new TrialMeasurement(
+        figures,
+        hasCurve ? TrialCurve.thinned(samples) : TrialCurve.NONE,
+        Recipe.of(config, optimizer));
   }
 
   private static TrialCurve.Sample sample(RunProgress now, RunDescription run) {
-    // As in a simulation, a diverged learner leaves the sample without scores.
-    double held = now.quarantined() > 0 ? Double.NaN : 1;
+    Map<String, Double> scores = new HashMap<>();
+    scores.put(LearnerFigure.MEAN_ACCURACY.key(), 100 * now.accuracyMean());
+    scores.put(LearnerFigure.WORST_ACCURACY.key(), 100 * now.accuracyMin());
+    scores.put(LearnerFigure.MEAN_LOSS.key(), now.lossMean());
+    scores.put(LearnerFigure.WORST_LOSS.key(), now.lossMax());
+    scores.put(LearnerFigure.DISAGREEMENT.key(), now.consensusRms());
+    for (MetricSpread each : now.metrics()) {
+      scores.putIfAbsent(each.name(), each.mean());
+      TorchSpec.metricsOf(run.model()).stream()
+          .filter(metric -> metric.name().equals(each.name()))
+          .flatMap(ModelMetricFigure::of)
+          .forEach(figure ->
+              scores.put(figure.key(), figure.valueIn(each.min(), each.max(), each.mean())));
+    }
     return new TrialCurve.Sample(
         now.elapsedSeconds(),
         (double) now.updatesTotal() * run.steps().perUpdate() / run.learners(),
         now.totals().get(LaneCounter.BYTES_SENT) / 1e6,
-        List.of(
-            100 * held * now.accuracyMean(),
-            100 * held * now.accuracyMin(),
-            held * now.lossMean(),
-            held * now.lossMax()));
+        // As in a simulation, a diverged learner leaves the sample without scores.
+        now.quarantined() > 0 ? Map.of() : scores);
   }
 }

@@ -5,13 +5,16 @@ import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.measure.LearnerScore;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.SettlingAnalysis;
+import dev.starling.model.Evaluation;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
 import dev.starling.sim.experiment.LearnerFigure;
 import dev.starling.summary.RunMeasurements;
 import dev.starling.summary.Settling;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /**
  * The metrics that have one definition in virtual and in real time.
@@ -28,7 +31,21 @@ record RunFigures(
     long pushes,
     long bytes) {
 
-  /** Returns NaN for a metric that needs a probe or further runs. */
+  /** Returns the scores and the other metrics that every run records, by key. */
+  Map<String, Double> alwaysMeasured(Evaluation ofMeanModel) {
+    Map<String, Double> values = ScoreFigures.of(measured.run(), test, ofMeanModel);
+    Stream.of(LearnerFigure.values())
+        .filter(figure -> figure.isAlwaysMeasured() && !figure.isScore())
+        .forEach(figure -> values.put(figure.key(), get(figure)));
+    // A learner that still waits for a model may be the worst.
+    double[] accuracies = measured.test().stream().mapToDouble(LearnerScore::accuracy).toArray();
+    values.put(
+        LearnerFigure.WORST_ACCURACY.key(),
+        100 * DoubleStream.of(accuracies).min().orElse(Double.NaN));
+    return values;
+  }
+
+  /** Returns NaN for a score, and for a metric that needs a probe or further runs. */
   double get(LearnerFigure figure) {
     RunDescription run = measured.run();
     return switch (figure) {
@@ -40,12 +57,8 @@ record RunFigures(
               / RunLaw.of(run).requiredGossipRate(run.clock().updateRate());
       case SETTLING -> settlingSeconds();
       case OVERSHOOT -> firstChange().overshoot();
-      case MEAN_LOSS -> losses().average().orElse(Double.NaN);
-      case WORST_LOSS -> losses().max().orElse(Double.NaN);
       case DISAGREEMENT -> measured.consensusRms();
       case MEGABYTES -> bytes / 1e6;
-      case WORST_ACCURACY -> 100 * accuracies(measured.test()).min().orElse(Double.NaN);
-      case MEAN_ACCURACY -> 100 * accuracies(test).average().orElse(Double.NaN);
       case SECONDS -> measured.seconds();
       case STEP_SIZE ->
           run.steps().optimizer().rule() == OptimizerSettings.Rule.TORCH_WITH_OWN_RATE
@@ -70,13 +83,5 @@ record RunFigures(
 
   private Settling.Change firstChange() {
     return SettlingAnalysis.analyse(rows, measured.run()).changes().get(0);
-  }
-
-  private DoubleStream losses() {
-    return test.stream().mapToDouble(LearnerScore::loss);
-  }
-
-  private static DoubleStream accuracies(List<LearnerScore> scores) {
-    return scores.stream().mapToDouble(LearnerScore::accuracy);
   }
 }

@@ -41,15 +41,14 @@ final class TargetProbe implements AutoCloseable {
     }
   }
 
-  /** Applies the criterion of {@code run.until} to the validation scores. */
+  /** Applies {@code run.until} to the validation scores of the learners that have a model. */
   void look(VirtualCluster cluster, List<LearnerScore> scores) {
-    double worst =
-        scores.stream()
-            .mapToDouble(score -> score.quarantined() ? 0 : score.accuracy())
-            .filter(Double::isFinite)
-            .min()
-            .orElse(0);
-    if (target.endsRun() && Double.isNaN(seconds) && worst >= target.accuracy()) {
+    String name = target.score().criterion().name();
+    boolean isMet =
+        !scores.isEmpty()
+            && scores.stream()
+                .allMatch(each -> !each.quarantined() && target.score().isMetBy(each.score(name)));
+    if (target.endsRun() && Double.isNaN(seconds) && isMet) {
       note(cluster);
     }
   }
@@ -79,7 +78,7 @@ final class TargetProbe implements AutoCloseable {
     for (int looked = 0; looked < cluster.size(); looked++) {
       Learner learner = cluster.learner(suspect);
       if (learner != null && learner.state() != LearnerState.AWAITING_MODEL) {
-        if (!(workspace.evaluate(learner.model(), test).accuracy() >= target.accuracy())) {
+        if (!target.score().isMetBy(workspace.evaluate(learner.model(), test))) {
           return false;
         }
         hasListener = true;

@@ -8,7 +8,9 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.ScoredModels;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.model.Evaluation;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.VirtualCluster;
@@ -23,6 +25,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
@@ -33,6 +36,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   private final TrialPlan plan;
   private final RunDescription run;
   private final DecayProbe decay;
+  private final Consumer<MetricsRow> output;
 
   /** Null without machines. */
   private Placement placement;
@@ -47,13 +51,15 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   /** Null if no metric needs it. */
   private final TargetProbe target;
 
-  /** Null unless the plan measures the quality of models that are evaluated during the run. */
+  /** Null unless a metric of the plan has a curve, and the models are evaluated during the run. */
   private final CurveProbe curve;
 
   /**
    * @param decay the probe shared with the earlier repeats
    */
-  TrialObserver(RunAssembly assembly, TrialPlan plan, DecayProbe decay) {
+  TrialObserver(
+      RunAssembly assembly, TrialPlan plan, DecayProbe decay, Consumer<MetricsRow> output) {
+    this.output = output;
     this.plan = plan;
     this.decay = decay;
     decay.begin();
@@ -62,7 +68,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     quadratic = isQuadratic ? new QuadraticProbe(Optima.of(assembly)) : null;
     target = plan.needsTarget() ? new TargetProbe(assembly, plan) : null;
     boolean evaluatesOften = run.measuring().evaluationSeconds() < Keys.EVALUATION.range().max();
-    curve = plan.scoresModels() && evaluatesOften ? new CurveProbe(run.steps().perUpdate()) : null;
+    curve = plan.hasCurves() && evaluatesOften ? new CurveProbe(run) : null;
     followsDecay = plan.figures().contains(LearnerFigure.DECAY);
     followsSettling = plan.figures().stream().anyMatch(LearnerFigure::needsChange);
   }
@@ -80,17 +86,23 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   }
 
   @Override
-  public void onScored(VirtualCluster cluster, List<LearnerScore> scores) {
+  public void onScored(VirtualCluster cluster, ScoredModels scored, Evaluation ofMeanModel) {
     if (curve != null) {
-      curve.look(cluster, scores);
+      curve.look(cluster, scored, ofMeanModel);
     }
     if (target != null) {
-      target.look(cluster, scores);
+      target.look(cluster, ScoreFigures.withModel(scored.scores()));
     }
   }
 
   @Override
+  public boolean scoresMeanModel() {
+    return plan.scoresModels();
+  }
+
+  @Override
   public void onRow(MetricsRow row, double share) {
+    output.accept(row);
     if (followsSettling) {
       rows.add(row);
     }
@@ -129,14 +141,12 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     CloseHelper.close(target);
   }
 
-  /** Returns the requested metrics, and the mean of each that a user's algorithm has recorded. */
+  /** Returns the requested and the cheap metrics, and those of a user's model and algorithm. */
   TrialMeasurement measurement(VirtualOutcome outcome) {
-    Map<String, Double> figures = new HashMap<>();
+    Map<String, Double> figures = shared(outcome).alwaysMeasured(outcome.meanModel());
     recorded.forEach((name, values) -> figures.put(name, values.getAverage()));
-    for (LearnerFigure figure : LearnerFigure.values()) {
-      figures.put(
-          figure.key(), plan.figures().contains(figure) ? figure(figure, outcome) : Double.NaN);
-    }
+    plan.figures()
+        .forEach(figure -> figures.computeIfAbsent(figure.key(), _ -> figure(figure, outcome)));
     return new TrialMeasurement(figures, curve == null ? TrialCurve.NONE : curve.curve());
   }
 
@@ -155,7 +165,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     };
   }
 
-  RunFigures shared(VirtualOutcome outcome) {
+  private RunFigures shared(VirtualOutcome outcome) {
     List<LearnerScore> test = outcome.measured().test();
     return new RunFigures(
         outcome.measured(),

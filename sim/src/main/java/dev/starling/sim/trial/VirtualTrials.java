@@ -1,5 +1,6 @@
 package dev.starling.sim.trial;
 
+import dev.starling.config.Recipe;
 import dev.starling.config.RunConfig;
 import dev.starling.metrics.SettlingAnalysis;
 import dev.starling.run.ModuleChecks;
@@ -17,6 +18,7 @@ import dev.starling.sim.experiment.TrialPlan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -27,11 +29,24 @@ public final class VirtualTrials implements TrialHost {
   private static final String TWO_MEANS = "synthetic:two-means";
   private static final String ID = "trial";
 
+  private final TrialOutput output;
   private final TuningLog log = new TuningLog();
   private final StepSizeChoice choice =
       new StepSizeChoice((plan, seed) -> log.loss(plan, seed, () -> validationLoss(plan, seed)));
 
   private final Map<Baseline, SpeedUp> speedUps = new ConcurrentHashMap<>();
+
+  public VirtualTrials() {
+    this(TrialOutput.NONE);
+  }
+
+  public VirtualTrials(TrialOutput output) {
+    this.output = output;
+  }
+
+  TrialOutput output() {
+    return output;
+  }
 
   @Override
   public void resumeIn(Path directory, String release) {
@@ -118,20 +133,20 @@ public final class VirtualTrials implements TrialHost {
     }
     if (plan.figures().contains(LearnerFigure.SPEED_UP)) {
       SpeedUp speedUp =
-          speedUps.computeIfAbsent(new Baseline(plan.ofOneLearner(), seed), Baseline::speedUp);
+          speedUps.computeIfAbsent(new Baseline(plan.ofOneLearner(), seed), this::speedUp);
       measured = measured.with(LearnerFigure.SPEED_UP, speedUp.at(best.testLoss()));
     }
     return measured;
   }
 
   /** The runs of one learner with which all arms and sizes of a seed are compared. */
-  private record Baseline(TrialPlan plan, long seed) {
-    SpeedUp speedUp() {
-      return new SpeedUp(
-          plan.config(seed).describe(ID).limits().seconds(),
-          seconds ->
-              runOnce(plan.with("run.seconds=" + seconds), seed, new DecayProbe()).testLoss());
-    }
+  private record Baseline(TrialPlan plan, long seed) {}
+
+  private SpeedUp speedUp(Baseline of) {
+    return new SpeedUp(
+        of.plan.config(of.seed).describe(ID).limits().seconds(),
+        seconds ->
+            runOnce(of.plan.with("run.seconds=" + seconds), of.seed, new DecayProbe()).testLoss());
   }
 
   /** Returns the plan with the learning rate that is best in virtual time. */
@@ -157,19 +172,20 @@ public final class VirtualTrials implements TrialHost {
   }
 
   /**
-   * @param validationLoss the worst learner's loss; infinite if any learner has diverged
+   * @param validationLoss the worst learner's cost under {@code run.monitor}; infinite if any
+   *     learner has diverged
    * @param testLoss the worst learner's loss on the test set
    */
   private record Measured(
       TrialPlan plan, TrialMeasurement metrics, double validationLoss, double testLoss) {}
 
   /** Runs {@code plan} without its metrics, whose probes can take longer than the training. */
-  private static double validationLoss(TrialPlan plan, long seed) {
+  private double validationLoss(TrialPlan plan, long seed) {
     return measure(comparable(plan, seed).config(seed), plan.withoutMetrics(), new DecayProbe())
         .validationLoss();
   }
 
-  private static Measured runOnce(TrialPlan plan, long seed, DecayProbe decay) {
+  private Measured runOnce(TrialPlan plan, long seed, DecayProbe decay) {
     return measure(comparable(plan, seed).config(seed), plan, decay);
   }
 
@@ -181,23 +197,24 @@ public final class VirtualTrials implements TrialHost {
     return EqualWork.of(plan.needsTarget() ? plan.with("measuring.after-mixing=true") : plan, seed);
   }
 
-  private static Measured measure(RunConfig config, TrialPlan plan, DecayProbe decay) {
+  private Measured measure(RunConfig config, TrialPlan plan, DecayProbe decay) {
     RunAssembly assembly = RunAssembly.openForAllLearners(config.describe(ID));
-    ModuleChecks.beforeTraining(assembly);
-    VirtualOptions options = VirtualOptionsReader.read(config.virtual(), assembly.description());
-    try (TrialObserver observer = new TrialObserver(assembly, plan, decay)) {
+    assembly.requireScoresOfLimits();
+    Optional<String> optimizer = ModuleChecks.beforeTraining(assembly);
+    RunDescription run = assembly.description();
+    VirtualOptions options = VirtualOptionsReader.read(config.virtual(), run);
+    try (TrialObserver observer =
+        new TrialObserver(assembly, plan, decay, output.rowsOf(plan, run.seed()))) {
       VirtualOutcome outcome = VirtualRun.run(assembly, options, observer);
       double worst =
           outcome.learners().stream()
-              .mapToDouble(learner -> learner.validation().loss())
+              .mapToDouble(learner -> run.limits().monitor().cost(learner.validation()))
               .map(loss -> Double.isNaN(loss) ? Double.POSITIVE_INFINITY : loss)
               .max()
               .orElse(Double.POSITIVE_INFINITY);
-      return new Measured(
-          plan,
-          observer.measurement(outcome),
-          worst,
-          observer.shared(outcome).get(LearnerFigure.WORST_LOSS));
+      TrialMeasurement metrics =
+          observer.measurement(outcome).withRecipe(Recipe.of(config, optimizer));
+      return new Measured(plan, metrics, worst, metrics.get(LearnerFigure.WORST_LOSS));
     }
   }
 

@@ -8,6 +8,7 @@ import dev.starling.sim.experiment.TrialCurve;
 import dev.starling.sim.experiment.TrialCurve.Axis;
 import dev.starling.sim.experiment.TrialCurve.Sample;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +62,6 @@ class MeanCurveTest {
   }
 
   private static Sample sample(double seconds, double score) {
-    return new Sample(seconds, seconds, 0, List.of(score, score, score, score));
+    return new Sample(seconds, seconds, 0, Map.of(LearnerFigure.WORST_ACCURACY.key(), score));
   }
 }

@@ -75,8 +75,8 @@ public interface AlgorithmContext {
   }
 
   /**
-   * Records one value of a metric that the class declares. Only experiments keep the values, and
-   * they skip NaN.
+   * Records one value of a metric that the class declares. A point of its curve is the mean since
+   * the learner's previous evaluation. NaN is skipped.
    */
   default void record(Metric metric, double value) {}
 }

@@ -11,8 +11,11 @@ import dev.starling.algorithm.custom.Metric;
 import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.topology.Topology;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ObjDoubleConsumer;
 import java.util.function.Supplier;
@@ -29,6 +32,8 @@ public final class LearnerContext implements AlgorithmContext {
   private final long seed;
   private final List<LayerRange> layers;
   private final List<Metric> metrics;
+
+  private final Map<String, DoubleSummaryStatistics> recent = new TreeMap<>();
 
   private ObjDoubleConsumer<Metric> metricSink = (metric, value) -> {};
   private long elapsedNs;
@@ -72,6 +77,12 @@ public final class LearnerContext implements AlgorithmContext {
   /** Passes the values that the class records from now on to {@code sink}. */
   public void sendMetricsTo(ObjDoubleConsumer<Metric> sink) {
     metricSink = sink;
+  }
+
+  /** Passes on the mean of each metric's values since the previous call, by the metric's name. */
+  public void takeRecentMeans(ObjDoubleConsumer<String> sink) {
+    recent.forEach((name, values) -> sink.accept(name, values.getAverage()));
+    recent.clear();
   }
 
   String name() {
@@ -189,6 +200,9 @@ public final class LearnerContext implements AlgorithmContext {
     if (metrics.stream().noneMatch(declared -> declared.name().equals(metric.name()))) {
       throw new IllegalArgumentException(
           "the metric " + metric.name() + " must be a public static final field of the class");
+    }
+    if (!Double.isNaN(value)) {
+      recent.computeIfAbsent(metric.name(), _ -> new DoubleSummaryStatistics()).accept(value);
     }
     metricSink.accept(metric, value);
   }

@@ -1,6 +1,8 @@
 package dev.starling.ops.command;
 
 import dev.starling.check.Check;
+import dev.starling.metrics.EvaluationLines;
+import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.report.experiment.ExperimentRun;
 import dev.starling.ops.report.experiment.ResultsPage;
@@ -11,8 +13,10 @@ import dev.starling.rundir.RunLock;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.ExperimentCatalogue;
 import dev.starling.sim.experiment.TrialHost;
+import dev.starling.sim.experiment.TrialPlan;
 import dev.starling.sim.sweep.SweepRows;
 import dev.starling.sim.trial.RealTrials;
+import dev.starling.sim.trial.TrialOutput;
 import dev.starling.sim.trial.VirtualTrials;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.agrona.concurrent.SystemNanoClock;
 import picocli.CommandLine.ArgGroup;
@@ -68,8 +73,8 @@ import picocli.CommandLine.Parameters;
       "                          accuracy of run.until, or else 0.8",
       "  trial.time              real, the default with --jvms or --cluster, or virtual",
       "Keys that tune the learning rate, in a sweep or an arm:",
-      "  trial.step-sizes        candidate learning rates, such as \"0.1, 0.2\"; the lowest",
-      "                          validation loss of the worst learner wins",
+      "  trial.step-sizes        candidate learning rates, such as \"0.1, 0.2\"; the best",
+      "                          validation score (run.monitor) of the worst learner wins",
       "  trial.step-size-factor  extends the candidates by this factor, from 1.1 to 2, until the",
       "                          best is not at an end; fails beyond 10,000 times the start",
       "  trial.condition         a name and overrides, such as \"loss: network.loss=0.2\", which",
@@ -163,7 +168,15 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
   @ArgGroup(exclusive = false)
   private SubmitOptions cluster;
 
-  private TrialHost host = new VirtualTrials();
+  private final TrialOutput output =
+      new TrialOutput() {
+        @Override
+        public Consumer<MetricsRow> rowsOf(TrialPlan plan, long seed) {
+          return EvaluationLines.ifRequested(console::println, plan.settings(seed));
+        }
+      };
+
+  private TrialHost host = new VirtualTrials(output);
 
   @Override
   public Integer call() throws InterruptedException {
@@ -199,7 +212,7 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
     loadKernelsOf(directory);
     try (ExperimentNodes nodes =
         new ExperimentNodes(cluster, count, directory, console, interruption)) {
-      host = new RealTrials(new VirtualTrials(), nodes);
+      host = new RealTrials(new VirtualTrials(output), nodes);
       run(open(name), name, directory);
     }
   }
@@ -240,7 +253,7 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
       return current;
     }
     Optional<Experiment> earlier =
-        ExperimentCatalogue.openEarlier(name, sets, seedCount(), new VirtualTrials())
+        ExperimentCatalogue.openEarlier(name, sets, seedCount(), host)
             .filter(each -> !SweepRows.hasOtherColumns(directory, each));
     if (earlier.isPresent()) {
       console.println(

@@ -46,7 +46,8 @@ public enum TrainKeyOption {
   UPDATES(Group.LENGTH, Keys.UPDATES, "N"),
   EPOCHS(Group.LENGTH, Keys.EPOCHS, "N"),
   SECONDS(Group.LENGTH, Keys.SECONDS, "S"),
-  UNTIL(Group.LENGTH, Keys.UNTIL, "accuracy:A"),
+  UNTIL(Group.LENGTH, Keys.UNTIL, "SCORE:VALUE"),
+  MONITOR(Group.LENGTH, Keys.MONITOR, "SCORE"),
   PATIENCE(Group.LENGTH, Keys.PATIENCE, "N"),
 
   TAU(Group.STEPS, Keys.TAU, "N"),

@@ -137,6 +137,10 @@ public final class HtmlReport {
     page.group("tiles", this::tiles);
     wideFigure("accuracy-seconds");
     halfFigures("accuracy-updates", "accuracy-bytes", "loss-seconds", "consensus-seconds");
+    halfFigures(
+        input.metrics().customMetrics().stream()
+            .map(name -> "metric-" + name + "-updates")
+            .toArray(String[]::new));
   }
 
   private void tiles() {

@@ -2,11 +2,13 @@ package dev.starling.ops.report;
 
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.summary.Spread;
 import java.awt.Color;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -58,10 +60,27 @@ final class MetricsChart {
 
   /** Shades the range between two columns. */
   MetricsChart band(String name, MetricsColumn min, MetricsColumn max, Color color) {
+    return band(name, row -> row.number(min), row -> row.number(max), color);
+  }
+
+  /** Adds the band and the median of a user's metric. */
+  MetricsChart custom(String metric) {
+    Function<Function<Spread, Double>, Function<MetricsRow, Double>> part =
+        figure -> row -> Optional.ofNullable(row.custom().get(metric)).map(figure).orElse(null);
+    chart.y().within(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
+    return band("all learners", part.apply(Spread::min), part.apply(Spread::max), Palette.BLUE)
+        .line("median learner", Pen.bold(Palette.BLUE), part.apply(Spread::median));
+  }
+
+  private MetricsChart band(
+      String name,
+      Function<MetricsRow, Double> min,
+      Function<MetricsRow, Double> max,
+      Color color) {
     List<MetricsRow> known =
-        rows.stream().filter(row -> row.number(min) != null && row.number(max) != null).toList();
-    double[] lows = known.stream().mapToDouble(row -> factor * row.number(min)).toArray();
-    double[] highs = known.stream().mapToDouble(row -> factor * row.number(max)).toArray();
+        rows.stream().filter(row -> min.apply(row) != null && max.apply(row) != null).toList();
+    double[] lows = known.stream().mapToDouble(row -> factor * min.apply(row)).toArray();
+    double[] highs = known.stream().mapToDouble(row -> factor * max.apply(row)).toArray();
     chart.band(name, known.stream().mapToDouble(position).toArray(), lows, highs, color);
     chart.y().include(lows).include(highs);
     return this;
@@ -69,15 +88,22 @@ final class MetricsChart {
 
   /** Adds a curve of the first of these columns that has a value in each row. */
   MetricsChart line(String name, Pen pen, MetricsColumn... columns) {
+    return line(
+        name,
+        pen,
+        row ->
+            Stream.of(columns).map(row::number).filter(Objects::nonNull).findFirst().orElse(null));
+  }
+
+  private MetricsChart line(String name, Pen pen, Function<MetricsRow, Double> number) {
     DoubleStream.Builder xs = DoubleStream.builder();
     DoubleStream.Builder ys = DoubleStream.builder();
     for (MetricsRow row : rows) {
-      Optional<Double> value =
-          Stream.of(columns).map(row::number).filter(Objects::nonNull).findFirst();
-      if (value.isPresent()) {
+      Double value = number.apply(row);
+      if (value != null) {
         hasCurve = true;
         xs.add(position.applyAsDouble(row));
-        ys.add(factor * value.get());
+        ys.add(factor * value);
       }
     }
     chart.series(name, xs.build().toArray(), ys.build().toArray(), pen);

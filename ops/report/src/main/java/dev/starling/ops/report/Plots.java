@@ -57,6 +57,7 @@ public final class Plots {
     List<Optional<Plot>> plots = new ArrayList<>();
     Stream.of(XAxis.values()).forEach(axis -> plots.add(accuracy(input, axis)));
     Stream.of(XAxis.values()).forEach(axis -> plots.add(loss(input, axis)));
+    input.metrics().customMetrics().forEach(name -> plots.add(custom(input, name)));
     if (!input.others().isEmpty()) {
       List<MetricsSeries> runs = new ArrayList<>(List.of(input.metrics()));
       runs.addAll(input.others());
@@ -103,6 +104,13 @@ public final class Plots {
     }
     return chart.plot(
         "loss", "Validation loss against " + axis.words() + ": the band spans all learners.");
+  }
+
+  /** Plots a metric of the user's model or algorithm. */
+  private static Optional<Plot> custom(ReportInput input, String name) {
+    return new MetricsChart(XAxis.UPDATES, name, 1, input.metrics().rows())
+        .custom(name)
+        .plot("metric-" + name, name + " during the run: the band spans all learners.");
   }
 
   /**
@@ -218,7 +226,12 @@ public final class Plots {
 
   private static MetricsChart scoreChart(boolean accuracy, XAxis axis, List<MetricsRow> rows) {
     if (!accuracy) {
-      return new MetricsChart(axis, "validation loss", 1, rows);
+      MetricsChart chart = new MetricsChart(axis, "validation loss", 1, rows);
+      // The loss of a custom task may be negative.
+      if (rows.stream().anyMatch(row -> row.loss() != null && row.loss().min() < 0)) {
+        chart.chart().y().within(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
+      }
+      return chart;
     }
     MetricsChart chart = new MetricsChart(axis, "validation accuracy (%)", 100, rows);
     chart.chart().y().within(0, 100);

@@ -337,7 +337,7 @@ class ProblemDetectorTest {
 
   private static RunSummary withBestAfter(long updates) {
     return ofAccuracy(0.6, 0.6).toBuilder()
-        .validation(new ValidationSummary(0, updates, 0.3, null, null))
+        .validation(new ValidationSummary(0, updates, 0.3, null, null, null, null))
         .build();
   }
 

@@ -77,7 +77,15 @@ public record LossCurves(
       lossBefore = row.loss();
     }
     if (chosen != null && chosen.bestUpdates() != null) {
-      Point best = new Point(chosen.bestUpdates(), chosen.bestLoss());
+      // Another score may have chosen the model, whose loss is then known only from the curve.
+      Point best =
+          chosen.bestLoss() != null
+              ? new Point(chosen.bestUpdates(), chosen.bestLoss())
+              : validation.stream()
+                  .min(
+                      Comparator.comparingDouble(
+                          at -> Math.abs(at.updates() - chosen.bestUpdates())))
+                  .orElse(null);
       return new LossCurves(training, validation, best, Saved.BEST_OF_LEARNERS, Anneal.NONE);
     }
     Point lowest = validation.stream().min(Comparator.comparingDouble(Point::loss)).orElse(null);

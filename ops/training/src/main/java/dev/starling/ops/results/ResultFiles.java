@@ -1,6 +1,7 @@
 package dev.starling.ops.results;
 
 import dev.starling.baseline.Baselines;
+import dev.starling.metrics.MetricsCsv;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.request.TrainRequest;
@@ -60,6 +61,7 @@ public final class ResultFiles {
   public void writeNumbers() {
     directory.write(directory.split(), split.text() + "\n");
     directory.write(directory.versions(), versions());
+    directory.write(directory.metricsColumns(), MetricsCsv.dictionary(metrics.customMetrics()));
     List<String> clients = split.table() == null ? List.of() : split.table().clients();
     if (!clients.isEmpty()) {
       directory.writeClients(clients);

@@ -6,8 +6,10 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.keys.Keys;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.model.Criterion;
 import dev.starling.model.ModelSpec;
 import dev.starling.ops.process.Versions;
+import dev.starling.run.ModuleChecks;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.shard.TestPredictions;
@@ -57,6 +59,7 @@ public final class RunEvaluator {
   private final ClientEvaluator clients;
   private ClassesSummary classes;
   private ClassifierMetrics metrics;
+  private Optional<String> optimizer = Optional.empty();
   private FitSummary fit;
   private WeightedScore weighted;
   private WeightedMetrics weightedMetrics;
@@ -84,6 +87,11 @@ public final class RunEvaluator {
     train = Optional.of(data.train()).filter(part -> !run.data().placement().isLocal());
     notes = new ModelNotes(assembly);
     report = new SavedModelReport(assembly, SystemNanoClock.INSTANCE);
+  }
+
+  /** Describes the model's own optimizer; empty without one, or before the model is evaluated. */
+  Optional<String> optimizer() {
+    return optimizer;
   }
 
   /** Returns the fingerprint of the run's data. */
@@ -155,11 +163,13 @@ public final class RunEvaluator {
         : from.earlierRows().flatMap(earlier -> own.map(earlier::plus));
   }
 
-  /** The start model may miss the target accuracy that ended the run. */
+  /** The start model has the lower loss, which says nothing of a target or of another score. */
   private boolean mayRestoreStart(RunConfig config) {
     boolean isAuto =
         config.derived().stream().anyMatch(each -> each.key().equals(Keys.KEEP_BEST.name()));
-    return (run.limits().keepsBest() || isAuto) && run.limits().untilAccuracy() == 0;
+    return (run.limits().keepsBest() || isAuto)
+        && !run.limits().until().isPresent()
+        && run.limits().monitor().equals(Criterion.LOSS);
   }
 
   /** If all learners diverged, any saved model is from an earlier part of the run. */
@@ -185,6 +195,7 @@ public final class RunEvaluator {
       score = test;
       classes = test.classes();
       metrics = test.metrics();
+      optimizer = ModuleChecks.describeOptimizer(assembly);
       clients.evaluate(directory, outcome);
       Optional<DataSet> seen = train.map(part -> part.sample(MAX_SEEN));
       fit =

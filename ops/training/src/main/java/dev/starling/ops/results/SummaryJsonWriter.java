@@ -1,6 +1,7 @@
 package dev.starling.ops.results;
 
 import dev.starling.baseline.Baselines;
+import dev.starling.config.Recipe;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.metrics.SettlingAnalysis;
 import dev.starling.ops.process.Versions;
@@ -49,6 +50,7 @@ public record SummaryJsonWriter(
         measured(outcome, metrics, baselines).toBuilder()
             .settling(SettlingAnalysis.analyse(metrics.rows(), request.run()))
             .notices(notices.isEmpty() ? null : notices)
+            .recipe(Recipe.of(request.config(), evaluator.optimizer()))
             .resumed(request.resumed().orElse(null))
             .build();
     RunSummary summary = evaluator.complete(measured, outcome, metrics.rows(), baselines);

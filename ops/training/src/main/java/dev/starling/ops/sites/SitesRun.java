@@ -138,8 +138,7 @@ public record SitesRun(KnownSites known, SitesOutput output) {
       output.say(SitesText.TRY_TABULAR);
     }
     agreed.warnings().forEach(output::warn);
-    if (run.privacy().isEnabled()
-        && (run.limits().patience() > 0 || run.limits().untilAccuracy() > 0)) {
+    if (run.privacy().isEnabled() && run.limits().stopsEarly()) {
       output.warn("under DP-SGD no site computes a validation loss, so the run cannot stop early");
     }
   }

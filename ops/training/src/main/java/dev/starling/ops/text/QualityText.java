@@ -14,6 +14,7 @@ import dev.starling.summary.StartSummary;
 import dev.starling.summary.WeightedMetrics;
 import dev.starling.summary.WeightedScore;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Words the quality of a run's models: test metrics, baselines and the model's path. Stateless. */
@@ -34,6 +35,9 @@ public final class QualityText {
     }
     facts.put(
         "loss", summary.loss() == null ? "not finite for any learner" : compacts(summary.loss()));
+    if (summary.scores() != null) {
+      summary.scores().forEach((name, score) -> facts.put(name, compacts(score.spread())));
+    }
     weighted(summary.weighted(), summary.weightedMetrics(), facts);
     StartSummary start = summary.start();
     if (start != null) {
@@ -68,11 +72,15 @@ public final class QualityText {
     return summary.validation() != null && summary.validation().bestUpdates() != null;
   }
 
+  private static String monitored(RunSummary summary) {
+    return Objects.requireNonNullElse(summary.validation().monitor(), "loss");
+  }
+
   private static void savedModel(RunSummary summary, Optional<Path> model, FactList facts) {
     String origin =
         summary.start() != null && summary.start().saved()
             ? "the start model"
-            : isBest(summary) ? "best by validation loss" : "median learner";
+            : isBest(summary) ? "best by validation " + monitored(summary) : "median learner";
     model.ifPresent(
         file -> facts.put("model", file + "  " + origin + "; all models are in models/"));
     if (isBest(summary)) {
@@ -81,7 +89,12 @@ public final class QualityText {
       facts.put(
           "best model",
           updates == 0
-              ? "the " + kept + " model was kept: training did not lower its held-out loss"
+              ? "the "
+                  + kept
+                  + " model was kept: training did not "
+                  + (summary.validation().monitor() == null ? "lower" : "improve")
+                  + " its held-out "
+                  + monitored(summary)
               : "after " + count(updates) + " updates per learner");
     }
   }

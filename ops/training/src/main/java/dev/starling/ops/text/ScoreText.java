@@ -46,6 +46,9 @@ public final class ScoreText {
     if (score.r2() != null) {
       facts.put("R²", fixed(score.r2(), 3) + "  " + R2_MEANING);
     }
+    if (score.scores() != null) {
+      score.scores().forEach((name, value) -> facts.put(name, compact(value)));
+    }
     return facts.text();
   }
 

@@ -26,6 +26,7 @@ import dev.starling.summary.StagesSummary;
 import dev.starling.summary.UpdateSummary;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -75,6 +76,7 @@ public final class SummaryText {
   private void statistics() {
     section("privacy", summary.privacy(), this::privacy);
     section("run", summary.run(), this::run);
+    section("recipe", summary.recipe(), this::recipe);
     section("consensus", summary.consensus(), this::consensus);
     section("updates", summary.updates(), this::updates);
     section("stages", summary.stages(), this::stages);
@@ -94,6 +96,10 @@ public final class SummaryText {
       facts.topic(label);
       wording.accept(section);
     }
+  }
+
+  private void recipe(Map<String, String> values) {
+    values.forEach((key, value) -> facts.detail("%s = %s", key, value));
   }
 
   private void privacy(PrivacySummary privacy) {

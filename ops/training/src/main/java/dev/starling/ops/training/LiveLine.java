@@ -19,6 +19,7 @@ import dev.starling.summary.Spread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * The verbose progress line: time, the updates per learner, worst/median/best accuracy (or loss),
@@ -107,9 +108,13 @@ final class LiveLine implements ProgressLine {
   }
 
   private static String score(RunProgress now) {
-    return Double.isNaN(now.accuracyMedian())
-        ? loss(now.lossMin(), now.lossMedian(), now.lossMax())
-        : accuracy(now.accuracyMin(), now.accuracyMedian(), now.accuracyMax());
+    String builtIn =
+        Double.isNaN(now.accuracyMedian())
+            ? loss(now.lossMin(), now.lossMedian(), now.lossMax())
+            : accuracy(now.accuracyMin(), now.accuracyMedian(), now.accuracyMax());
+    return now.metrics().stream()
+        .map(each -> GAP + PlainLine.metric(each.name(), each.median()))
+        .collect(Collectors.joining("", builtIn, ""));
   }
 
   private static String loss(double min, double median, double max) {
@@ -130,7 +135,8 @@ final class LiveLine implements ProgressLine {
     } else if (loss != null) {
       line += GAP + loss(loss.min(), loss.median(), loss.max());
     }
-    return line + clause("  S %s", row.number(MetricsColumn.STALENESS_MEAN), 2);
+    return (line + GAP + PlainLine.metrics(row)).stripTrailing()
+        + clause("  S %s", row.number(MetricsColumn.STALENESS_MEAN), 2);
   }
 
   private static String staleness(RunProgress now) {

@@ -8,6 +8,7 @@ import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Spread;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The default progress line, free of internal terms: percentage done, time left and model quality.
@@ -32,6 +33,7 @@ final class PlainLine implements ProgressLine {
     } else if (!Double.isNaN(now.lossMedian())) {
       parts.add(loss(now.lossMedian(), now.lossMax(), learners));
     }
+    now.metrics().forEach(each -> parts.add(metric(each.name(), each.median())));
     if (now.quarantined() > 0) {
       parts.add(NumberFormats.learners(now.quarantined()) + " diverged");
     }
@@ -53,13 +55,24 @@ final class PlainLine implements ProgressLine {
 
   /** Formats quality and updates only, for a run whose percentage done is shown separately. */
   static String of(MetricsRow row, int learners) {
-    String updates = NumberFormats.count(row.updatesMin()) + " updates each";
+    String updates = metrics(row) + NumberFormats.count(row.updatesMin()) + " updates each";
     Spread accuracy = row.accuracy();
     Spread loss = row.loss();
     if (accuracy != null) {
       return accuracy(accuracy.median(), accuracy.min(), learners) + GAP + updates;
     }
     return loss == null ? updates : loss(loss.median(), loss.max(), learners) + GAP + updates;
+  }
+
+  /** Returns the median of each of the user's metrics, each followed by a gap. */
+  static String metrics(MetricsRow row) {
+    return row.custom().entrySet().stream()
+        .map(each -> metric(each.getKey(), each.getValue().median()) + GAP)
+        .collect(Collectors.joining());
+  }
+
+  static String metric(String name, double value) {
+    return name + " " + NumberFormats.compact(value);
   }
 
   private String progress(RunProgress now) {

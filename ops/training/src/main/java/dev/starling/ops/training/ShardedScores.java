@@ -2,6 +2,7 @@ package dev.starling.ops.training;
 
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.ValidationPoint;
 import dev.starling.model.TorchSpec;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -12,7 +13,7 @@ import dev.starling.run.shard.TestPredictions;
 /**
  * Scores a run on all test rows of a sharded table. Only the saved model sees them all. Another
  * learner's score is that model's, plus the difference between the two on the sample of the test
- * set (a difference estimator).
+ * set (a difference estimator). A user's metrics remain those of the sample.
  */
 record ShardedScores(int savedLearner, TestPredictions predictions) {
   static ShardedScores of(
@@ -46,6 +47,9 @@ record ShardedScores(int savedLearner, TestPredictions predictions) {
         own.updates(),
         Math.max(0, loss),
         Math.max(0, Math.min(1, accuracy)),
-        own.quarantined());
+        own.quarantined(),
+        Double.NaN,
+        ValidationPoint.NONE,
+        own.metrics());
   }
 }

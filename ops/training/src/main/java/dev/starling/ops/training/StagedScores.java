@@ -21,7 +21,6 @@ import java.util.stream.IntStream;
  */
 record StagedScores(RunAssembly assembly, RunDirectory directory) {
   private static final int BLOCK_PARAMETERS = 1 << 20;
-  private static final Evaluation NONE = new Evaluation(Double.NaN, Double.NaN, 0);
 
   /**
    * Returns {@code result} with the replicas' scores. The stages must already be in the directory.
@@ -95,6 +94,6 @@ record StagedScores(RunAssembly assembly, RunDirectory directory) {
   private Evaluation evaluate(int first, DataSet part) {
     return isComplete(first)
         ? assembly.evaluateStages(part, stage -> NpyFile.read(directory.model(first + stage)))
-        : NONE;
+        : Evaluation.NONE;
   }
 }

@@ -5,6 +5,7 @@ import dev.starling.config.RunCommand;
 import dev.starling.data.DataException;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.text.Pipes;
+import dev.starling.metrics.EvaluationLines;
 import dev.starling.metrics.MetricsCsv;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.MetricsSeries;
@@ -44,9 +45,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -163,7 +166,7 @@ public final class TrainingRun {
         run.from().isEmpty() || request.isResumed()
             ? opener.apply(run)
             : TrainedData.openAsStartModelDid(run, opener);
-    requireClassesToReachAnAccuracy(assembly);
+    assembly.requireScoresOfLimits();
     if (!request.isResumed()) {
       ModuleChecks.beforeTraining(assembly).ifPresent(used -> console.note("optimizer: " + used));
     }
@@ -416,26 +419,12 @@ public final class TrainingRun {
     return "results     " + directory.root();
   }
 
-  /** Rejects a target accuracy for regression, which has no accuracy and would never stop. */
-  private void requireClassesToReachAnAccuracy(RunAssembly assembly) {
-    if (run.limits().untilAccuracy() > 0 && assembly.data().train().classes() == 0) {
-      throw new IllegalArgumentException(
-          "run.until is a target accuracy, but %s is %s: use --updates"
-                  .formatted(
-                      SourceSpec.displayName(run.data().source().text()),
-                      assembly.data().train().hasCustomTask()
-                          ? "for a custom task"
-                          : "a regression data set")
-              + " or --seconds");
-    }
-  }
-
   /**
    * Rejects options that pipeline parallelism on nodes does not support: a node holds only part of
    * the model, so it can neither evaluate it nor replay the inputs from other stages.
    */
   private void requireFitForStagesOnNodes() {
-    if (run.limits().untilAccuracy() > 0 || run.limits().patience() > 0) {
+    if (run.limits().stopsEarly()) {
       throw new IllegalArgumentException(
           "run.until and run.patience need evaluation during training, but with run.stages = %d no node holds a complete model: use --updates or --seconds"
               .formatted(run.stages()));
@@ -521,6 +510,7 @@ public final class TrainingRun {
       });
     }
     EarlierRun begun = request.begun();
+    Consumer<MetricsRow> evaluations = EvaluationLines.ifRequested(console::println, Map.of());
     try (MetricsCsv metrics = begun == null ? directory.openMetrics() : begun.openMetrics()) {
       trainer.train(
           assembly,
@@ -530,6 +520,7 @@ public final class TrainingRun {
                   .ifPresent(whole -> {
                     metrics.append(whole);
                     rows.add(whole);
+                    evaluations.accept(whole);
                   })),
           result -> {
             interruption.stopOnHangUp();

@@ -3,7 +3,9 @@ package dev.starling.ops.training;
 import dev.starling.learning.Learner;
 import dev.starling.measure.LastLearners;
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.ScoredModels;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.model.Evaluation;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.Outcome;
@@ -80,8 +82,9 @@ public record VirtualTrainer(
                 }
 
                 @Override
-                public void onScored(VirtualCluster cluster, List<LearnerScore> scores) {
-                  latest.onScored(scores);
+                public void onScored(
+                    VirtualCluster cluster, ScoredModels scored, Evaluation ofMean) {
+                  latest.onScored(scored.scores());
                 }
 
                 @Override

@@ -28,7 +28,7 @@ class LossCurvesTest {
     LossCurves curve =
         LossCurves.ofRun(
             ROWS,
-            new ValidationSummary(1, 23L, 0.48, null, null),
+            new ValidationSummary(1, 23L, 0.48, null, null, null, null),
             LossCurves.Saved.EARLY_STOPPED,
             true);
 

@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.model.Criterion;
 import dev.starling.run.RunDescription.Limits;
+import dev.starling.run.ScoreTarget;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StragglerDiagnosisTest {
-  private static final Limits PER_LEARNER = new Limits(1000, 20, 0, 0, false, false);
+  private static final Limits PER_LEARNER = Limits.of(1000, 20);
   private static final List<MetricsRow> SPOILED = List.of(row(100, 0.6), row(500, 1), row(600, 1));
 
   @Test
@@ -28,8 +30,7 @@ class StragglerDiagnosisTest {
 
   @Test
   void shouldIgnoreARunInWhichNoLearnerHasFinished() {
-    assertThat(StragglerDiagnosis.of(SPOILED, new Limits(2000, 20, 0, 0, false, false), false))
-        .isEmpty();
+    assertThat(StragglerDiagnosis.of(SPOILED, Limits.of(2000, 20), false)).isEmpty();
   }
 
   @Test
@@ -53,9 +54,12 @@ class StragglerDiagnosisTest {
 
   @Test
   void shouldIgnoreRunsWhoseLearnersStopTogether() {
-    assertThat(StragglerDiagnosis.of(SPOILED, new Limits(0, 20, 0, 0, false, false), false))
-        .isEmpty();
-    assertThat(StragglerDiagnosis.of(SPOILED, new Limits(1000, 0, 0, 0, true, false), false))
+    assertThat(StragglerDiagnosis.of(SPOILED, Limits.of(0, 20), false)).isEmpty();
+    assertThat(
+            StragglerDiagnosis.of(
+                SPOILED,
+                new Limits(1000, 0, ScoreTarget.NONE, 0, true, false, Criterion.LOSS),
+                false))
         .isEmpty();
   }
 

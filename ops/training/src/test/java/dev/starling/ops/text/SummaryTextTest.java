@@ -35,8 +35,8 @@ class SummaryTextTest {
 
   @Test
   void shouldNameThePlateauAsTheStopReasonUnlessALimitCutTheAnnealShort() {
-    ValidationSummary complete = new ValidationSummary(null, null, null, 1335L, 2003L);
-    ValidationSummary cutShort = new ValidationSummary(null, null, null, 1800L, 2700L);
+    ValidationSummary complete = new ValidationSummary(null, null, null, null, null, 1335L, 2003L);
+    ValidationSummary cutShort = new ValidationSummary(null, null, null, null, null, 1800L, 2700L);
 
     assertThat(text(summary(true).toBuilder().validation(complete).build()))
         .contains("stop reason: validation loss plateau\n");

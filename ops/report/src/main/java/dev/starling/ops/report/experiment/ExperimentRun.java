@@ -66,7 +66,8 @@ public final class ExperimentRun {
       }
       Files.writeString(
           directory.resolve("columns.csv"),
-          SweepSummary.dictionary(experiment) + (curves.isEmpty() ? "" : MeanCurve.dictionary()));
+          SweepSummary.dictionary(experiment)
+              + (curves.isEmpty() ? "" : MeanCurve.dictionary(experiment)));
       Files.writeString(directory.resolve("experiment.conf"), experiment.text());
       SweepTable table = new SweepTable(experiment, results);
       SeriesNotes notes = new SeriesNotes(table.learningRates(), IneffectiveKeys.byPoint(sweep));

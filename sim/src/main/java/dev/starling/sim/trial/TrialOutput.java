@@ -1,0 +1,15 @@
+package dev.starling.sim.trial;
+
+import dev.starling.metrics.MetricsRow;
+import dev.starling.sim.experiment.TrialPlan;
+import java.util.function.Consumer;
+
+/** Takes what the runs of an experiment produce besides their metrics. Must be thread-safe. */
+public interface TrialOutput {
+  TrialOutput NONE = new TrialOutput() {};
+
+  /** Returns the consumer of one run's rows of metrics. Tuning runs have one too. */
+  default Consumer<MetricsRow> rowsOf(TrialPlan plan, long seed) {
+    return _ -> {};
+  }
+}
