@@ -73,6 +73,8 @@
     <xchart.version>4.0.4</xchart.version>
     <!-- Batik writes SVG with rounded coordinates; XChart's own writer prints every digit. -->
     <batik.version>1.20</batik.version>
+    <pdfbox.version>3.0.8</pdfbox.version>
+    <pdfbox-graphics2d.version>3.0.5</pdfbox-graphics2d.version>
     <jmdns.version>3.6.6</jmdns.version>
     <!-- The JDK has no public API that writes certificates. -->
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -373,6 +375,16 @@
         <groupId>org.knowm.xchart</groupId>
         <artifactId>xchart</artifactId>
         <version>${xchart.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pdfbox</groupId>
+        <artifactId>pdfbox</artifactId>
+        <version>${pdfbox.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.rototor.pdfbox</groupId>
+        <artifactId>graphics2d</artifactId>
+        <version>${pdfbox-graphics2d.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.xmlgraphics</groupId>

@@ -13,7 +13,7 @@ import importlib
 from types import ModuleType
 
 from ._algorithms import (Algorithm, AlgorithmContext, AsynchronousAlgorithm, GossipAlgorithm, Metric, Setting,
-                          SynchronousAlgorithm)
+                          SynchronousAlgorithm, WeightedMessage)
 from ._errors import StarlingError
 from ._join import join
 from ._member import Member
@@ -24,7 +24,7 @@ from ._scripts import experiment, fetch, local, simulate, train
 __all__ = ["Experiment", "GossipSampler", "Member", "Model", "Run", "StarlingError", "experiment", "fetch", "join",
            "local", "simulate", "train"]
 __all__ += ["Algorithm", "AlgorithmContext", "AsynchronousAlgorithm", "GossipAlgorithm", "Metric", "Setting",
-            "SynchronousAlgorithm"]
+            "SynchronousAlgorithm", "WeightedMessage"]
 
 
 def __getattr__(name: str) -> ModuleType:

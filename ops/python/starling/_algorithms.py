@@ -4,7 +4,7 @@ from __future__ import annotations
 import math
 from abc import ABC, abstractmethod
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, Callable, Iterable, Mapping, Protocol
+from typing import TYPE_CHECKING, Any, Callable, Iterable, Mapping, NamedTuple, Protocol
 
 if TYPE_CHECKING:
     from numpy import ndarray
@@ -48,6 +48,20 @@ class Optimizer(Protocol):
     def step(self, model: ndarray, gradient: ndarray, learning_rate: float) -> None: ...
 
 
+class WeightedMessage(NamedTuple):
+    """A message of a synchronous round.
+
+    Attributes:
+        sender: the learner that has made it.
+        weight: the sender's entry in this learner's row of the mixing matrix, which sums to 1.
+        arrays: what the sender's `make_message` has returned.
+    """
+
+    sender: int
+    weight: float
+    arrays: dict[str, ndarray]
+
+
 @dataclass(eq=False)
 class AlgorithmContext:
     """The run as one learner's algorithm sees it, in `self.context`.
@@ -57,7 +71,9 @@ class AlgorithmContext:
         seed: the run's seed, which all learners share. Derive all randomness from it, as in
             `numpy.random.default_rng([context.seed, context.learner])`.
         parameters: the length of the model.
+        samples: the number of this learner's training samples.
         layers: a slice of the model for each layer.
+        tensors, shapes: the slice of the model and the shape of each tensor, by its name and in the model's order.
         loss: the loss of the latest mini-batch; NaN before the first.
         seconds: the time since the run began, which in a simulation is virtual.
         message_age: in `on_message`, the updates per learner by which this model is ahead of the message; else NaN.
@@ -67,12 +83,16 @@ class AlgorithmContext:
     learners: int
     seed: int
     parameters: int
+    samples: int
     layers: list[slice] = field(repr=False)
+    tensors: dict[str, slice] = field(repr=False)
+    shapes: dict[str, tuple[int, ...]] = field(repr=False)
     _settings: Mapping[Setting, float] = field(repr=False)
     _neighbours: Callable[[], list[int]] = field(repr=False)
     _draw: Callable[[int, int], list[int]] = field(repr=False)
     _record: Callable[[Metric, float], None] = field(repr=False)
     _new_vector: Callable[[], ndarray] = field(repr=False)
+    _loss: Callable[[ndarray, Iterable[int] | None, bool], tuple[float, Any]] = field(repr=False)
     loss: float = math.nan
     seconds: float = 0.0
     message_age: float = math.nan
@@ -91,6 +111,25 @@ class AlgorithmContext:
         """Returns float32 zeros as long as the model: an array, or a tensor on the model's device."""
         return self._new_vector()
 
+    def named(self, vector: ndarray) -> dict[str, ndarray]:
+        """Returns views of the tensors in a model or a gradient, by name and in their shapes."""
+        return {name: vector[part].reshape(self.shapes[name]) for name, part in self.tensors.items()}
+
+    def loss_at(self, parameters: ndarray, samples: Iterable[int] | None = None) -> float:
+        """Returns the mean loss of any parameters on this learner's data, as an evaluation computes it.
+
+        Args:
+            samples: numbers below `context.samples`; by default the latest mini-batch.
+        """
+        return self._loss(parameters, samples, False)[0]
+
+    def loss_and_gradient_at(self, parameters: ndarray, samples: Iterable[int] | None = None) -> tuple[float, ndarray]:
+        """Like `loss_at`, but returns the training loss and its gradient.
+
+        The latest mini-batch keeps its dropout masks and its augmentation.
+        """
+        return self._loss(parameters, samples, True)
+
     def record(self, metric: Metric, value: float) -> None:
         """Records one value of a metric of the class. NaN is skipped."""
         self._record(metric, float(value))
@@ -100,7 +139,8 @@ class Algorithm(ABC):
     """The methods that the three kinds of algorithm share; subclass one of those.
 
     Every learner has its own instance, whose constructor takes the `AlgorithmContext`. Models, messages and gradients
-    are flat float32 arrays. Change them in place, and copy any that you keep beyond the call.
+    are flat float32 arrays. Change them in place, and copy any that you keep beyond the call. A class that defines
+    `make_message` instead gets each message as a dict of arrays, which it may keep.
 
     Attributes:
         tensors: set it to True in the class to get PyTorch tensors on the model's device instead of NumPy arrays.
@@ -115,6 +155,10 @@ class Algorithm(ABC):
     def step(self, model: ndarray, gradient: ndarray, learning_rate: float, optimizer: Optimizer) -> None:
         """Applies a mini-batch's gradient. The default is `optimizer.step(model, gradient, learning_rate)`."""
         optimizer.step(model, gradient, learning_rate)
+
+    def evaluated_model(self, model: ndarray) -> ndarray:
+        """Returns the vector that is evaluated and saved. Runs after each update and message, on a read-only model."""
+        return model
 
     def save(self) -> Any:
         """Returns the state for a checkpoint or a move. The default is a dict of the instance's attributes.
@@ -149,6 +193,10 @@ class GossipAlgorithm(Algorithm):
     def write_message(self, model: ndarray, message: ndarray, peer: int) -> None:
         """Changes the message for a peer, which begins as a copy of the model. May change the model too."""
 
+    def make_message(self, model: ndarray, peer: int) -> Mapping[str, Any]:
+        """Replaces `write_message`: returns numbers and arrays of any shape and numeric type by name, 1 GiB at most."""
+        return {"model": model}
+
     def after_update(self, model: ndarray, update: int) -> None:
         """Runs after each update, which count from 1. May change the model."""
 
@@ -166,6 +214,10 @@ class AsynchronousAlgorithm(Algorithm):
 
     def write_message(self, model: ndarray, message: ndarray, peer: int) -> None:
         """Changes the message for a peer when it leaves, as in a `GossipAlgorithm`."""
+
+    def make_message(self, model: ndarray, peer: int) -> Mapping[str, Any]:
+        """Replaces `write_message` with named arrays, as in a `GossipAlgorithm`."""
+        return {"model": model}
 
     def after_update(self, model: ndarray, update: int) -> None:
         """Runs after each update, before `select_peers`. May change the model."""
@@ -188,6 +240,21 @@ class SynchronousAlgorithm(Algorithm):
     def write_message(self, model: ndarray, message: ndarray) -> None:
         """Changes the vector to be averaged, which begins as a copy of the model. The model is read-only."""
 
-    def on_average(self, model: ndarray, average: ndarray) -> None:
-        """Applies the average to the model. The default is `model[:] = average`."""
+    def on_average(self, model: ndarray, average: Any) -> None:
+        """Applies the average, which is a dict after `make_message`. The default is `model[:] = average`."""
         model[:] = average
+
+    def make_message(self, model: ndarray) -> Mapping[str, Any]:
+        """Replaces `write_message` with named arrays, as in a `GossipAlgorithm`. The default is `{"model": model}`.
+
+        Such a class works on any graph, and cannot average globally.
+        """
+        return {"model": model}
+
+    def on_messages(self, model: ndarray, messages: list[WeightedMessage]) -> None:
+        """Gets the learner's own message, and then each neighbour's. The default gives `on_average` their mean."""
+        names = messages[0].arrays
+        self.on_average(model, {name: sum(each.weight * each.arrays[name] for each in messages) for name in names})
+
+    def on_membership_change(self) -> None:
+        """Runs when a learner has come or gone, or the run is resumed. Some may have missed the latest round."""

@@ -1,15 +1,16 @@
-"""Replaces modules, functions, classes, arrays and lists of indices among the arguments by the names of files."""
+"""Replaces modules, functions, classes, arrays, graphs and lists of indices among the arguments by the names of files."""
 from __future__ import annotations
 
 import functools
 import inspect
 import json
+import numbers
 import re
 import sys
 from pathlib import Path
 from typing import Any, Iterator, Mapping
 
-from . import _datasets, _image_folders
+from . import _datasets, _graphs, _image_folders
 from ._algorithms import Algorithm
 from ._files import store_blocks
 from ._frames import is_frame
@@ -20,7 +21,9 @@ from ._pickles import TAG, dumps
 PYTHON = "python:"
 # The key of each option that takes an object, or belongs with one.
 KEYS = {"model": "run.model", "algorithm": "algorithm.name", "split": "data.split", "partition": "data.split",
-        "data": "data.source", "validation": "data.validation", "test": "data.test", "task": "data.task"}
+        "data": "data.source", "validation": "data.validation", "test": "data.test", "task": "data.task",
+        "topology": "run.topology", "personal": "run.personal", "learners": "run.learners", "updates": "run.updates",
+        "seconds": "run.seconds"}
 MODEL_OPTIONS = ("loss", "device", "autocast", "shape", "batch_norm", "metrics")
 CUSTOM = "custom"
 # Of steps.batch, and of the samples that Java evaluates at a time.
@@ -56,7 +59,11 @@ class Objects:
         self._collate_fn = given.pop("collate_fn", None)
         self._batches = list(_values_of("steps.batch", given))
         self._train_sets: list[_datasets.Samples] = []
+        self._limits = [max(map(_number, _values_of(key, given)), default=0) for key in ("run.updates", "run.seconds")]
+        self._graph_sizes: set[int] = set()
         self.arguments = self._replaced(self._with_data(given), "")
+        if len(self._graph_sizes) == 1 and not list(_values_of("run.learners", given)):
+            self.arguments["learners"] = min(self._graph_sizes)
         if self._collate_fn is not None and not self._train_sets:
             raise TypeError("'collate_fn' needs a Dataset as 'data', and a PyTorch model")
 
@@ -100,18 +107,26 @@ class Objects:
                  if isinstance(model, str) and (found := re.search(r"[?&]loss=([^&]+)", model))]
         return self._model_options.get("loss", next(iter(named), None))
 
-    def _replaced(self, value: Any, path: str) -> Any:
-        key = _key(path)
+    def _replaced(self, value: Any, path: str, is_item: bool = False) -> Any:
+        key, is_swept = _key(path), path.startswith("sweep") and not is_item
         if key == "data.split" and isinstance(value, str) and value.startswith("by:") and len(self._train_sets) == 1:
             value = _datasets.indices_by(self._train_sets[0], value.removeprefix("by:").strip())
         if key == "data.split" and (partitions := _partitions(value, path)) is not None:
             return f"file:{store_blocks([json.dumps(partitions).encode()], self._folder, 'partitions-{}.json')}"
         if key == "data.source" and _datasets.is_python_data(value):
             return self._with_data({"data": value})["data"]
+        if key == "run.topology" and not _names_topologies(value, is_swept):
+            topology, learners = _graphs.store(value, path, self._folder, *self._limits)
+            self._graph_sizes.add(learners)
+            return topology
+        if key == "run.personal" and isinstance(value, (list, tuple)) and not is_swept:
+            return ",".join(value)
+        if is_frame(value) and spelled(path).endswith("churn.trace"):
+            return str(store_blocks([value.to_csv(index=False).encode()], self._folder, "churn-{}.csv"))
         if isinstance(value, Mapping):
             return {name: self._replaced(each, f"{path}.{name}".lstrip(".")) for name, each in value.items()}
         if isinstance(value, (list, tuple)) and (key or path == "arms"):
-            return [self._replaced(each, path) for each in value]
+            return [self._replaced(each, path, True) for each in value]
         if key == "run.model" and _is_python_model(value):
             return self._model(value, path)
         if key == "algorithm.name" and isinstance(value, type) and issubclass(value, Algorithm):
@@ -243,6 +258,17 @@ def _values_of(key: str, value: Any, path: str = "") -> Iterator[Any]:
         yield value
 
 
+def _number(value: Any) -> float:
+    return float(value) if isinstance(value, numbers.Real) else 0
+
+
+def _names_topologies(value: Any, is_swept: bool) -> bool:
+    """Whether a value is a name, or a list of topologies to sweep. Outside `sweep`, a list of graphs is a sequence."""
+    if isinstance(value, (list, tuple)) and value:
+        return is_swept or not all(map(_graphs.is_graph, value))
+    return value is None or isinstance(value, str)
+
+
 def _is_module(value: Any) -> bool:
     return isinstance(value, getattr(sys.modules.get("torch.nn"), "Module", ()))
 
@@ -251,7 +277,7 @@ def _is_python_model(value: Any) -> bool:
     return value.startswith(PYTHON) if isinstance(value, str) else callable(value)
 
 
-def _partitions(value: Any, argument: str) -> list[list[int]] | None:
+def _partitions(value: Any, argument: str) -> list[Any] | None:
     """Returns the indices per learner; None for the name of a split, and for a list of splits in a sweep."""
     if value is None or isinstance(value, str):
         return None
@@ -261,10 +287,16 @@ def _partitions(value: Any, argument: str) -> list[list[int]] | None:
     if is_frame(value) or not hasattr(value, "__len__") or hasattr(value, "__fspath__"):
         raise wrong_argument(argument, value, "a name such as 'iid', or a list of indices per learner")
     lists = [_listed(each) for each in value]
+    if lists and all(isinstance(each, Mapping) and "train" in each for each in lists):
+        return [dict(zip(each, _indices([_listed(rows) for rows in each.values()], argument))) for each in lists]
     if "." in spelled(argument) and any(
             isinstance(each, (str, Mapping)) or (isinstance(each, list) and each and isinstance(each[0], list))
             for each in lists):
         return None
+    return _indices(lists, argument)
+
+
+def _indices(lists: list[Any], argument: str) -> list[list[int]]:
     if not lists or not all(isinstance(each, list) and all(type(index) is int for index in each) for each in lists):
         raise TypeError(f"'{argument}' must have a list of integer indices per learner, such as [[0, 2], [1, 3]]")
     return lists

@@ -4,6 +4,7 @@ from __future__ import annotations
 import json
 import os
 import re
+import tempfile
 import zipfile
 from functools import cached_property, lru_cache
 from pathlib import Path
@@ -15,7 +16,7 @@ from ._frames import is_frame, read_csv, require, store_briefly
 from ._keywords import arguments, path_argument
 from ._label_coding import LabelCoding
 from ._labels import load_coding, restore_labels
-from ._objects import Objects, frame_for_saved, input_name, reads_dataset
+from ._objects import PYTHON, Objects, frame_for_saved, input_name, reads_dataset
 
 if TYPE_CHECKING:
     from pandas import DataFrame
@@ -92,12 +93,21 @@ class Model:
             words = arguments({**stored, "task": None}, server.folder, untimed(saved))
             return json.loads(server.run("evaluate", [*words, "--", str(self.path)]))
 
-    def state_dict(self) -> dict[str, Any]:
-        """Returns the `model.pt` of a PyTorch model's run, for `module.load_state_dict`. Runs no stored code."""
-        file = _run_directory(self.path) / "model.pt"
-        if self.path.parent.name == "models" and self.path.is_file() or not file.exists():
-            raise StarlingError(f"{self.path} has no state_dict: only the model.pt of a PyTorch model's run has one")
-        return require("torch", "state_dict", "torch").load(file, weights_only=True)
+    def state_dict(self, **options: Any) -> dict[str, Any]:
+        """Returns a PyTorch model's tensors, for `module.load_state_dict`.
+
+        The run's own model is read from `model.pt`, which runs no stored code. Any other, such as a learner's, goes
+        through [`starling export`](commands.md#starling-export), and so needs `trust_code` or the option `model`.
+        """
+        file, saved = _run_directory(self.path) / "model.pt", description(self.path)
+        if file.exists() and (self.path.is_dir() or self.path.stem == "model"):
+            return require("torch", "state_dict", "torch").load(file, weights_only=True)
+        if not str(saved.get("model")).startswith(PYTHON):
+            raise StarlingError(f"{self.path} has no state_dict: only a saved PyTorch model has one")
+        with self._reserved("export") as server, tempfile.TemporaryDirectory() as folder:
+            stored = self._stored({**options, "out": Path(folder, "model.pt")}, server.folder, saved)
+            server.run("export", [*arguments(stored, server.folder), "--", str(self.path)])
+            return require("torch", "state_dict", "torch").load(stored["out"], weights_only=True)
 
     def _reserved(self, command: str) -> ContextManager[_server.Server]:
         """A model that is trained anew may come with another version of its Java class."""
@@ -189,6 +199,12 @@ class Run(_Results):
         """The model that the run has saved. It trusts the code that you have passed for this run, and no other."""
         return Model(self._file("model.npy"), self._trusts_code)
 
+    @property
+    def models(self) -> dict[int, Model]:
+        """The model of each learner that has ended with one, by the learner's number."""
+        files = sorted((int(file.stem), file) for file in self._file("models").glob("*.npy") if file.stem.isdigit())
+        return {learner: Model(file, self._trusts_code) for learner, file in files}
+
 
 class Experiment(_Results):
     """The results of `experiment`. `starling.Experiment(directory)` opens those of an earlier experiment.
@@ -207,6 +223,18 @@ class Experiment(_Results):
     def summary(self) -> DataFrame:
         """`summary.csv`, with one row per point and metric, over the seeds."""
         return read_csv(self._file("summary.csv"))
+
+    @cached_property
+    def models(self) -> DataFrame:
+        """The models of `keep_models=True`: a row per run and learner, with the run's keys, `learner` and `path`.
+
+        `starling.Model(path, trust_code=True)` opens one.
+        """
+        rows = [{**{re.sub("[.-]", "_", key): value for key, value in json.loads(keys.read_bytes()).items()},
+                 "learner": int(file.stem), "path": file}
+                for keys in sorted(self._file("runs").glob("*/keys.json"))
+                for file in sorted(keys.parent.glob("models/*.npy"), key=lambda each: int(each.stem))]
+        return require("pandas", "models").DataFrame(rows)
 
     @cached_property
     def curves(self) -> DataFrame:

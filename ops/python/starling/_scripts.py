@@ -14,7 +14,8 @@ from ._objects import KEYS, Objects, name_of
 from ._results import Experiment, Run, description, untimed
 
 EXPERIMENT_OPTIONS = ("out", "jobs", "seeds", "set", "debug", "verbose", "jvms", "cluster", "cluster_name",
-                      "send_data", "seal", "no_wait", "tls", "tls_key", "tls_certificate", "tls_authority")
+                      "send_data", "seal", "no_wait", "tls", "tls_key", "tls_certificate", "tls_authority",
+                      "keep_models")
 
 
 def train(data: Any = None, **options: Any) -> Run:
@@ -47,6 +48,10 @@ def train(data: Any = None, **options: Any) -> Run:
         algorithm: also a subclass of one of the algorithm classes.
         split: also a list of indices into `data` per learner, or a dict of them. Its keys are sorted, by value if all
             are integers or their texts. `"by:KEY"` gives a learner to each value of a key in samples that are dicts.
+            In place of its list, a learner may have a dict of lists under `train`, `validation` and `test`, of which
+            the last two index those arguments.
+        topology: also a [NetworkX graph, or graphs that change](extending.md#graphs-that-change).
+        personal: the names of [tensors that stay with their learner](extending.md#personal-models).
 
     Raises:
         StarlingError: if no installation is found, if the command fails or a model diverges, or with the traceback of
@@ -91,8 +96,8 @@ def experiment(source: str | os.PathLike[str] | None = None, *, data: Any = None
         source: the name of a bundled experiment, or an experiment file. Without one, the keys among `options` are the
             whole experiment, and are saved as a file in the directory `out`, which is then required.
         data: as in `starling.train`, for the key `data.source` of the sweep. So are `test`, `validation`, `task`,
-            `split`, `model` with its options, and `algorithm` among `options`. The dict that a `callback` gets also has
-            the run's keys under `settings`.
+            `split`, `model` with its options, `algorithm`, `topology`, `personal`, `learners`, `updates` and `seconds`
+            among `options`. The dict that a `callback` gets also has the run's keys under `settings`.
         options: the command's options, such as `out`, `seeds`, and `jvms=4` or `cluster="10.0.0.1"` for real time,
             and the keys of an experiment file, which override those of `source`: `measure=["staleness"]`,
             `sweep={"run.learners": [8, 16]}`, `arms=[{"label": ...}, ...]`. Sweeps and arms take Python objects

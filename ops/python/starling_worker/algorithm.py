@@ -5,6 +5,9 @@ import functools
 import gc
 import importlib
 import inspect
+import itertools
+import json
+import math
 import operator
 import os
 import random
@@ -24,12 +27,15 @@ try:
 except ModuleNotFoundError:
     raise Refusal(f"{sys.executable} has no NumPy: install it, or set STARLING_PYTHON to another Python") from None
 from starling import _algorithm_state, _algorithms  # noqa: E402
-from starling._algorithms import Algorithm, AlgorithmContext, Metric, Setting  # noqa: E402
+from starling._algorithms import Algorithm, AlgorithmContext, Metric, Setting, WeightedMessage  # noqa: E402
+
+from . import messages  # noqa: E402
 
 _KINDS = {"GOSSIP": _algorithms.GossipAlgorithm, "ASYNCHRONOUS": _algorithms.AsynchronousAlgorithm,
           "SYNCHRONOUS": _algorithms.SynchronousAlgorithm}
 _REQUEST = struct.Struct(">qddd")
-_DONE, _STEP, _DRAW, _NEIGHBOURS = range(4)
+_SENDER = struct.Struct(">id")
+_DONE, _STEP, _DRAW, _NEIGHBOURS, _LOSS = range(5)
 _MODEL, _OPERAND, _SPARE_MODEL, _SPARE_OPERAND = range(4)
 
 
@@ -71,8 +77,10 @@ class Session(BaseSession):
         self._metrics = {metric: index for index, metric in enumerate(metrics.values())}
         base = _KINDS[kinds[0]]
         lines: list[list[Any]] = [[kinds[0]]]
-        lines += [["method", each] for each, default in inspect.getmembers(base, inspect.isfunction)
-                  if getattr(rule, each) is not default]
+        own = [each for each, default in inspect.getmembers(base, inspect.isfunction)
+               if getattr(rule, each) is not default]
+        _require_one_kind_of_message(name, set(own), base)
+        lines += [["method", each] for each in own]
         lines += [["method", "tensors"]] if rule.tensors else []
         lines += [["int" if isinstance(each.default, int) else "double", key, each.default, each.interval, each.help]
                   for key, each in self._settings.items()]
@@ -84,7 +92,7 @@ class Session(BaseSession):
         return code.load(path, name)
 
     def create(self, request: bytes) -> bytes:
-        key, learner, learners, seed, parameters, layers, *settings = texts(request)
+        key, learner, learners, seed, parameters, samples, layers, tensors, *settings = texts(request)
         given = dict(each.split("=") for each in settings)
         values = {each: (int if isinstance(each.default, int) else float)(float(given.get(name, each.default)))
                   for name, each in self._settings.items()}
@@ -94,9 +102,9 @@ class Session(BaseSession):
             _seed_generators(f"{seed} {learner}")
         ends = list(map(int, layers.split()))
         self._parameters = int(parameters)
-        context = AlgorithmContext(int(learner), int(learners), int(seed) % 2 ** 64, self._parameters,
-                                   list(map(slice, [0, *ends], ends)), values, self._neighbours, self._draw,
-                                   self._record, self._new_vector)
+        context = AlgorithmContext(int(learner), int(learners), int(seed) % 2 ** 64, self._parameters, int(samples),
+                                   list(map(slice, [0, *ends], ends)), *_slices_and_shapes(tensors), values,
+                                   self._neighbours, self._draw, self._record, self._new_vector, self._loss)
         # The context is there even if the constructor does not call that of its base class.
         rule = self._class.__new__(self._class)
         rule.context = context
@@ -109,12 +117,36 @@ class Session(BaseSession):
 
     @_remote
     def step(self, rule: Algorithm, request: bytes) -> None:
-        self._lend(rule.step, (True, False), *struct.unpack(">d", request), SimpleNamespace(step=self._step))
+        self._lend(rule.step, (True, True), *struct.unpack(">d", request), SimpleNamespace(step=self._step))
 
     @_remote
     def on_message(self, rule: Any, request: bytes) -> None:
-        sender, age = struct.unpack(">id", request)
+        sender, age = _SENDER.unpack(request)
         self._lend(rule.on_message, (True, True), sender, age if isinstance(rule, _KINDS["GOSSIP"]) else int(age))
+
+    @_remote
+    def on_arrays(self, rule: Any, request: bytes) -> None:
+        (sender, age, arrays), = self._messages(request)
+        self._lend(rule.on_message, (True,), arrays, sender, age if isinstance(rule, _KINDS["GOSSIP"]) else int(age))
+
+    @_remote
+    def on_messages(self, rule: Any, request: bytes) -> None:
+        self._lend(rule.on_messages, (True,), self._messages(request))
+
+    @_remote
+    def make_message(self, rule: Any, request: bytes) -> bytes | None:
+        peer = struct.unpack(">i", request) if request else ()
+        return self._lend(rule.make_message, (bool(peer),), *peer,
+                          take=lambda arrays: messages.encode(arrays, _name(rule.make_message)))
+
+    @_remote
+    def evaluated_model(self, rule: Algorithm, request: bytes) -> None:
+        self._lend(rule.evaluated_model, (False,),
+                   take=lambda chosen: self._put(_OPERAND, chosen, f"{_name(rule.evaluated_model)} must return"))
+
+    @_remote
+    def on_membership_change(self, rule: Any, request: bytes) -> None:
+        rule.on_membership_change()
 
     @_remote
     def write_message(self, rule: Any, request: bytes) -> None:
@@ -173,14 +205,34 @@ class Session(BaseSession):
         vector.flags.writeable = writable
         return vector
 
-    def _lend(self, method: Callable[..., Any], writable: tuple[bool, ...], *rest: Any) -> None:
-        """Calls a method with views of the first vectors. Refuses two mistakes that would silently train otherwise."""
+    def _put(self, index: int, values: Any, subject: str) -> None:
+        if getattr(values, "shape", None) != (self._parameters,):
+            raise Refusal(f"{subject} an array of shape ({self._parameters},), like the model, not"
+                          f" {getattr(values, 'shape', type(values).__name__)}")
+        self._vector(index)[:] = values.detach() if hasattr(values, "detach") else values
+
+    def _messages(self, request: bytes) -> list[WeightedMessage]:
+        device = self._vector(_MODEL).device if self._class.tensors else None
+        at, result = 0, []
+        while at < len(request):
+            sender, weight = _SENDER.unpack_from(request, at)
+            arrays, at = messages.decode(request, at + _SENDER.size, device)
+            result.append(WeightedMessage(sender, weight, arrays))
+        return result
+
+    def _lend(self, method: Callable[..., Any], writable: tuple[bool, ...], *rest: Any,
+              take: Callable[[Any], bytes | None] | None = None) -> bytes | None:
+        """Calls a method with views of the first vectors. Refuses two mistakes that would silently train otherwise.
+
+        `take` converts the method's result, which may refer to the views.
+        """
         # Nothing shows who keeps an alias of a tensor, so tensors are copies.
         are_copies = self._class.tensors
         views = [self._vector(*each).clone() if are_copies else self._vector(*each) for each in enumerate(writable)]
         lent = self._lent = [] if are_copies else [weakref.ref(view) for view in views]
         result = method(*views, *rest)
-        if isinstance(result, type(views[0])) and not any(result is view for view in views):
+        taken = take(result) if take else None
+        if not take and isinstance(result, type(views[0])) and not any(result is view for view in views):
             raise Refusal(f"{_name(method)} has returned an array, but must change its arguments in place, as in "
                           "model += change or model[:] = values")
         for index in range(len(views) if are_copies else 0):
@@ -193,6 +245,7 @@ class Session(BaseSession):
             if _any_alive(lent):
                 raise Refusal(f"{_name(method)} has kept an array that is valid only during the call; keep a copy, as "
                               "in self.last = message.copy()")
+        return taken
 
     def _done(self, result: bytes | None) -> bytes:
         records, self._records = self._records, []
@@ -217,6 +270,15 @@ class Session(BaseSession):
     def _draw(self, count: int, update: int) -> list[int]:
         return self._ask(struct.pack(">biq", _DRAW, count, update))
 
+    def _loss(self, parameters: Any, samples: Any, has_gradient: bool) -> tuple[float, Any]:
+        numbers = [] if samples is None else list(map(operator.index, samples))
+        if samples is not None and not numbers:
+            raise ValueError("a loss needs at least one sample, or samples=None for the latest mini-batch")
+        self._put(_SPARE_MODEL, parameters, "a loss needs")
+        self.channel.send(struct.pack(f">b?{len(numbers)}i", _LOSS, has_gradient, *numbers))
+        loss, = struct.unpack(">d", self._receive_answer())
+        return loss, self._vector(_SPARE_OPERAND) * 1 if has_gradient else None
+
     def _step(self, model: numpy.ndarray, gradient: numpy.ndarray, learning_rate: float) -> None:
         """Runs the learner's optimizer, which is in Java. Arrays that Java cannot see go through the spare vectors."""
         if not model.shape == gradient.shape == (self._parameters,) or learning_rate < 0:
@@ -230,6 +292,23 @@ class Session(BaseSession):
         self._ask(struct.pack(">bbbd", _STEP, *indices, learning_rate))
         if indices[_MODEL] == _SPARE_MODEL:
             model[:] = self._vector(_SPARE_MODEL)
+
+
+def _require_one_kind_of_message(name: str, own: set[str], base: type) -> None:
+    """`own` has the methods that the class overrides."""
+    if "write_message" in own and own & {"make_message", "on_messages"}:
+        raise Refusal(f"{name} defines write_message, which is for one vector, beside a method for named arrays;"
+                      " return that vector from make_message")
+    if base is _KINDS["SYNCHRONOUS"] and "make_message" in own and not own & {"on_messages", "on_average"}:
+        raise Refusal(f"{name} defines make_message, so it must define on_messages or on_average")
+
+
+def _slices_and_shapes(tensors: str) -> tuple[dict[str, slice], dict[str, tuple[int, ...]]]:
+    """Parses records such as `[10, 64]fc.weight`."""
+    records = (each.partition("]") for each in tensors.split("\x1e"))
+    shapes = {name: tuple(json.loads(shape + "]")) for shape, _, name in records}
+    ends = list(itertools.accumulate(map(math.prod, shapes.values())))
+    return dict(zip(shapes, map(slice, [0, *ends], ends))), shapes
 
 
 def _seed_generators(seed: str) -> None:

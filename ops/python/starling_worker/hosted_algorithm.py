@@ -7,17 +7,18 @@ from typing import Any, Callable
 
 import torch
 
-from . import Channel, algorithm, code, describe, texts
+from . import BaseSession, algorithm, code, describe, texts
 from .vectors import Vectors
 
 
 class HostedAlgorithm(algorithm.Session):
     """Java's calls arrive among the queued operations: `describe`, `bind`, and then those of the base class."""
 
-    def __init__(self, channel: Channel, vectors: Vectors, seed: Callable[[int], None],
+    def __init__(self, model: BaseSession, vectors: Vectors, seed: Callable[[int], None],
                  undo: contextlib.ExitStack) -> None:
         """`seed` seeds the global generators."""
-        super().__init__(channel)
+        super().__init__(model.channel)
+        self._model = model
         self._vectors, self._seed, self._undo = vectors, seed, undo
         self._seeds: random.Random | None = None
         self._answer: bytes | None = None
@@ -41,6 +42,12 @@ class HostedAlgorithm(algorithm.Session):
     def answer(self, argument: bytes) -> None:
         self._answer = argument
 
+    def _loss(self, parameters: Any, samples: Any, has_gradient: bool) -> tuple[float, Any]:
+        result = super()._loss(parameters, samples, has_gradient)
+        if self._seeds:
+            self._seed(self._seeds.getrandbits(63))
+        return result
+
     def _load(self, path: str, name: str) -> Any:
         return code.load_beside(path, name, self._undo)
 
@@ -48,15 +55,18 @@ class HostedAlgorithm(algorithm.Session):
         return self._tensors[index]
 
     def _receive_answer(self) -> bytes:
-        """Runs the operations that precede the answer, such as those of the optimizer."""
+        """Serves the requests that precede the answer, such as those for the optimizer or a loss."""
         self._answer = None
         while True:
             try:
-                result = self._vectors.run(self.channel.receive()[1])
+                method, argument = self.channel.receive()
+                result = getattr(self._model, method)(argument)
             except Exception as error:
                 self.channel.send(describe(error), failed=True)
                 continue
             if self._answer is not None:
                 # What the algorithm does next is the reply to this request.
-                return self._answer
+                answer, self._answer = self._answer, None
+                return answer
             self.channel.send(result)
+            self._model._after_reply()

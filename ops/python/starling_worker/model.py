@@ -154,7 +154,7 @@ class Session(BaseSession):
     def _algorithm(self) -> Any:
         # Only such a run needs NumPy.
         from .hosted_algorithm import HostedAlgorithm
-        return HostedAlgorithm(self.channel, self._vectors, self._recipe.seed, self._undo)
+        return HostedAlgorithm(self, self._vectors, self._recipe.seed, self._undo)
 
     def _train_queued(self, address: int, request: bytearray) -> bytes:
         return _reply(*self._queued.train(address, request))

@@ -104,8 +104,8 @@ public final class InputReplay {
   }
 
   private void replayAll() throws IOException {
-    try (RecordedFrame frame =
-        new RecordedFrame(learner.versions().count(), learner.parameters().length())) {
+    RecordedFrame frame = new RecordedFrame(learner.versions().count());
+    try {
       while (!ended && !brokenOff && difference.isEmpty()) {
         replayNext(in.readByte(), frame);
       }

@@ -2,16 +2,16 @@ package dev.starling.recording;
 
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.ReusedFrame;
-import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.params.WordBuffer;
 import java.io.DataInputStream;
 import java.io.IOException;
 
 /** A frame read from a recording. Reused for successive frames; used by one thread. */
-final class RecordedFrame extends ReusedFrame implements AutoCloseable {
+final class RecordedFrame extends ReusedFrame {
   private static final FrameKind[] KINDS = FrameKind.values();
 
-  private final ParameterVector payload;
+  private final WordBuffer payload = new WordBuffer();
   private final ParameterView parameters = new ParameterView();
   private final long[] versions;
 
@@ -19,11 +19,9 @@ final class RecordedFrame extends ReusedFrame implements AutoCloseable {
 
   /**
    * @param columns maximum number of versions in a frame
-   * @param most maximum number of parameters in a frame
    */
-  RecordedFrame(int columns, int most) {
+  RecordedFrame(int columns) {
     versions = new long[columns];
-    payload = ParameterVector.allocate(most);
   }
 
   RecordedFrame read(DataInputStream in) throws IOException {
@@ -45,7 +43,7 @@ final class RecordedFrame extends ReusedFrame implements AutoCloseable {
     int room =
         switch (kind.payload()) {
           case VERSIONS -> versions.length;
-          case PARAMETERS -> payload.length();
+          case PARAMETERS -> WordBuffer.MAX_WORDS;
           case VALUE -> 1;
         };
     if (length < 0 || length > room) {
@@ -54,11 +52,12 @@ final class RecordedFrame extends ReusedFrame implements AutoCloseable {
     for (int i = 0; i < length; i++) {
       switch (kind.payload()) {
         case VERSIONS -> versions[i] = in.readLong();
-        case PARAMETERS -> payload.set(i, Float.intBitsToFloat(in.readInt()));
+        case PARAMETERS -> payload.vector(i + 1).set(i, Float.intBitsToFloat(in.readInt()));
         case VALUE -> value = in.readLong();
       }
     }
-    parameters.wrap(payload, 0, kind.payload() == FrameKind.Payload.PARAMETERS ? length : 0);
+    int values = kind.payload() == FrameKind.Payload.PARAMETERS ? length : 0;
+    parameters.wrap(payload.vector(values), 0, values);
     return this;
   }
 
@@ -75,10 +74,5 @@ final class RecordedFrame extends ReusedFrame implements AutoCloseable {
   @Override
   public long value() {
     return value;
-  }
-
-  @Override
-  public void close() {
-    payload.close();
   }
 }

@@ -6,6 +6,8 @@ import dev.starling.checkpoint.DamagedCheckpointException;
 import dev.starling.learning.Learner;
 import dev.starling.run.VirtualTime;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Keeps each learner's last checkpoint in memory, in the file format. All training or finished
@@ -15,7 +17,7 @@ import java.nio.ByteBuffer;
 final class MemoryCheckpoints {
   private final long intervalNs;
   private final long run;
-  private final ByteBuffer[] images;
+  private final Map<Integer, ByteBuffer> images = new HashMap<>();
   private final CheckpointImage writer = new CheckpointImage();
   private long sequence;
 
@@ -26,10 +28,9 @@ final class MemoryCheckpoints {
    * @param run the run number in the checkpoints; arbitrary, because they never leave the
    *     simulation
    */
-  MemoryCheckpoints(double intervalSeconds, int learners, long run) {
+  MemoryCheckpoints(double intervalSeconds, long run) {
     intervalNs = VirtualTime.nanos(intervalSeconds);
     this.run = run;
-    images = new ByteBuffer[intervalNs == 0 ? 0 : learners];
   }
 
   /** Returns the time at which the next checkpoints are due. */
@@ -50,21 +51,25 @@ final class MemoryCheckpoints {
     writer.begin(run, learner.id(), sequence, nowNs, learner.updatesMade());
     learner.save(writer, nowNs);
     ByteBuffer image = writer.finish();
-    ByteBuffer room = images[learner.id()];
+    ByteBuffer room = images.get(learner.id());
     if (room == null || room.capacity() < image.remaining()) {
       room = ByteBuffer.allocate(image.remaining());
-      images[learner.id()] = room;
+      images.put(learner.id(), room);
     }
     room.clear().put(image).flip();
   }
 
-  /** Returns a learner's last checkpoint; null if there is none. */
+  /**
+   * Returns a learner's last checkpoint; null if there is none. Without periodic checkpoints, that
+   * of a departure serves one return.
+   */
   Checkpoint of(int learner) {
-    if (images.length == 0 || images[learner] == null) {
+    ByteBuffer image = intervalNs == 0 ? images.remove(learner) : images.get(learner);
+    if (image == null) {
       return null;
     }
     try {
-      return Checkpoint.of(images[learner]);
+      return Checkpoint.of(image);
     } catch (DamagedCheckpointException impossible) {
       throw new IllegalStateException(
           "the checkpoint of learner " + learner + " in memory is damaged", impossible);

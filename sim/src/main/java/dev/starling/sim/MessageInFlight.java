@@ -11,7 +11,7 @@ import dev.starling.version.VersionVector;
 final class MessageInFlight implements AutoCloseable {
   final SentMessage message = new SentMessage();
   final long[] versions;
-  final ParameterVector theta;
+  ParameterVector theta;
 
   /** Drawn once per copy; reordered frames take longer. */
   long latencyNs;
@@ -38,6 +38,11 @@ final class MessageInFlight implements AutoCloseable {
     latencyNs = latency;
     framesPending = frames;
     delivered = false;
+    if (message.endParameter > theta.length()) {
+      // A user's message may be longer than the model.
+      theta.close();
+      theta = ParameterVector.allocate(message.endParameter);
+    }
     if (captured != null) {
       System.arraycopy(captured, 0, versions, 0, versions.length);
     } else if (message.versionsKind != null) {

@@ -114,7 +114,9 @@ final class Scoring {
       boolean isDiverged = learner.state() == LearnerState.QUARANTINED;
       Evaluation evaluation = Evaluation.NONE;
       if (!isDiverged && learner.state() != LearnerState.AWAITING_MODEL) {
-        evaluation = workspace.evaluate(models.of(learner), assembly.data().validation());
+        evaluation =
+            workspace.evaluate(
+                models.of(learner), assembly.partOf(id, assembly.data().validation()));
         disagreement.add(models.of(learner));
         evaluation = cluster.host(id).onEvaluated(evaluation);
       }

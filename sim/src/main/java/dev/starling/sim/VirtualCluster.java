@@ -113,7 +113,7 @@ public final class VirtualCluster implements AutoCloseable {
     }
     prefetcher = new PrefetchScheduler(slots, wakes, options.network().isInstant());
     ChurnQueue churn = new ChurnQueue(options.churn(), learners, seed);
-    checkpoints = new MemoryCheckpoints(options.churn().checkpointSeconds(), learners, seed);
+    checkpoints = new MemoryCheckpoints(options.churn().checkpointSeconds(), seed);
     membership = new VirtualMembership(this, slots, source, churn, checkpoints, presence);
     try {
       membership.placeFirst();

@@ -81,6 +81,9 @@ final class VirtualMembership {
     switch (event.kind()) {
       case JOIN -> join(id, nowNs);
       case LEAVE -> {
+        if (presence.live().get(id) && slots[id].learner().hasOwnState()) {
+          checkpoints.save(slots[id].learner(), nowNs);
+        }
         if (depart(id, nowNs)) {
           tell(id, false);
         }

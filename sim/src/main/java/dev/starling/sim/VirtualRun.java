@@ -164,7 +164,9 @@ public final class VirtualRun {
 
   private Evaluation evaluateMean(ModelDistance of, DataSet part) {
     return listener.scoresMeanModel()
-        ? of.mean().map(mean -> workspace.evaluate(mean, part)).orElse(Evaluation.NONE)
+        ? of.mean()
+            .map(mean -> assembly.evaluateCommon(workspace, mean, part))
+            .orElse(Evaluation.NONE)
         : Evaluation.NONE;
   }
 
@@ -307,7 +309,7 @@ public final class VirtualRun {
   private Evaluation evaluate(Learner learner, LearnerState state, DataSet part) {
     return state == LearnerState.AWAITING_MODEL
         ? Evaluation.NONE
-        : workspace.evaluate(models.of(learner), part);
+        : workspace.evaluate(models.of(learner), assembly.partOf(learner.id(), part));
   }
 
   /** Creates the learners of an assembly; they share a workspace, because one thread runs them. */

@@ -20,6 +20,7 @@ import dev.starling.learning.settings.VersionSettings;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnPlan;
 import dev.starling.run.DataPlacement;
+import dev.starling.run.PersonalSettings;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -166,7 +167,8 @@ class StagedRunTest {
             stages,
             List.of(),
             List.of(),
-            PrivacySettings.OFF);
+            PrivacySettings.OFF,
+            PersonalSettings.NONE);
     return VirtualRun.run(RunAssembly.open(run), VirtualOptions.DEFAULT, listener);
   }
 }

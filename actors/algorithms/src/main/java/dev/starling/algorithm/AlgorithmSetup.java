@@ -1,9 +1,7 @@
 package dev.starling.algorithm;
 
 import dev.starling.algorithm.compress.Compressors;
-import dev.starling.params.LayerRange;
 import dev.starling.topology.Topology;
-import java.util.List;
 
 /**
  * The arguments for creating one learner's instance of an algorithm.
@@ -14,7 +12,7 @@ import java.util.List;
  * @param self the learner's index in {@code topology}
  * @param incarnation above 0 for a learner that has restarted
  * @param ages estimates the staleness of received models
- * @param layers the layers of θ
+ * @param model the layout of θ, and the loss on the learner's data
  */
 public record AlgorithmSetup(
     AlgorithmSettings settings,
@@ -25,7 +23,7 @@ public record AlgorithmSetup(
     int incarnation,
     Topology topology,
     Ages ages,
-    List<LayerRange> layers) {
+    LocalModel model) {
   /** Returns a copy without compression, for an algorithm that compresses its own messages. */
   public AlgorithmSetup unpacked() {
     return new AlgorithmSetup(
@@ -37,6 +35,6 @@ public record AlgorithmSetup(
         incarnation,
         topology,
         ages,
-        layers);
+        model);
   }
 }

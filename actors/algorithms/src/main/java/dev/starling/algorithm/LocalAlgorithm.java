@@ -49,6 +49,11 @@ public abstract class LocalAlgorithm implements Optimizer {
     return isRobust;
   }
 
+  /** Returns whether the algorithm sends {@link Message}s instead of vectors of θ's length. */
+  public boolean sendsArrays() {
+    return false;
+  }
+
   /** Returns the Byzantine attack on outgoing models; a no-op for an honest learner. */
   public final Attack attack() {
     return attack;

@@ -2,9 +2,13 @@ package dev.starling.algorithm;
 
 import dev.starling.check.Check;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.WordBuffer;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
 
 /**
  * One synchronous exchange after an update: each learner contributes a vector v_i and receives the
@@ -17,8 +21,16 @@ import java.util.function.DoubleSupplier;
  * @param to end of the elements sent, exclusive; capped at the vector's length
  * @param isPacked whether v_i holds compressed words, which only the algorithm's own {@link
  *     RoundAlgorithm#rule} can sum
+ * @param arrays if present, replaces {@code offer} and {@code take}, and nothing is summed
  */
-public record RoundMixing(Among among, Offer offer, Take take, int from, int to, boolean isPacked) {
+public record RoundMixing(
+    Among among,
+    Offer offer,
+    Take take,
+    int from,
+    int to,
+    boolean isPacked,
+    Optional<Arrays> arrays) {
 
   public RoundMixing {
     Check.argument(from >= 0 && to > from, "nothing to send from %s to %s", from, to);
@@ -26,12 +38,24 @@ public record RoundMixing(Among among, Offer offer, Take take, int from, int to,
 
   /** Creates an uncompressed exchange of a range of elements. */
   public RoundMixing(Among among, Offer offer, Take take, int from, int to) {
-    this(among, offer, take, from, to, false);
+    this(among, offer, take, from, to, false, Optional.empty());
   }
 
   /** Returns a copy that sends that many compressed words instead of the vector. */
   RoundMixing packedInto(int words) {
-    return new RoundMixing(among, offer, take, 0, words, true);
+    return new RoundMixing(among, offer, take, 0, words, true, Optional.empty());
+  }
+
+  /** Returns an exchange of messages with the neighbours. */
+  public static RoundMixing ofArrays(Arrays arrays) {
+    return new RoundMixing(
+        Among.NEIGHBOURS,
+        (_, _) -> {},
+        (_, _, _) -> {},
+        0,
+        WordBuffer.MAX_WORDS,
+        true,
+        Optional.of(arrays));
   }
 
   /** Creates an uncompressed exchange of the whole vector. */
@@ -74,6 +98,16 @@ public record RoundMixing(Among among, Offer offer, Take take, int from, int to,
     /** All-reduce: every learner gets the global mean, up to rounding, without a server. */
     EVERYBODY
   }
+
+  /**
+   * The two ends of an exchange of messages.
+   *
+   * @param make gets the learner's model after its update, and only reads it
+   * @param take gets the model, which it may modify, and the messages, the learner's own first
+   */
+  public record Arrays(
+      Function<ParameterVector, Message> make,
+      BiConsumer<ParameterVector, List<WeightedMessage>> take) {}
 
   /** Writes a learner's contribution v_i. */
   @FunctionalInterface

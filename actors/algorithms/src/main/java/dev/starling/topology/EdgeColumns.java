@@ -1,10 +1,12 @@
 package dev.starling.topology;
 
+import dev.starling.check.Check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The positions of source, target and weight in an edge file, as its header names them. Columns
@@ -12,8 +14,13 @@ import java.util.stream.IntStream;
  *
  * @param places the zero-based columns of source, target and, if there is one, weight
  * @param count the number of columns
+ * @param time the column at whose second or round an edge begins; −1 for a static graph
+ * @param until the column at which it ends; −1 if there is none
+ * @param hasRounds whether those two count rounds, and not seconds
  */
-record EdgeColumns(List<Integer> places, int count) {
+record EdgeColumns(List<Integer> places, int count, int time, int until, boolean hasRounds) {
+  private static final Pattern TIME = Pattern.compile("time|timestamp|seconds|round");
+  private static final Pattern UNTIL = Pattern.compile("until");
   private static final List<Pattern> ROLES =
       List.of(
           Pattern.compile("(source|src|from|sender|origin|start)_?(node|learner)?_?(id)?"),
@@ -23,7 +30,7 @@ record EdgeColumns(List<Integer> places, int count) {
 
   /** Columns that graph tools add and that are no weight; "" is the row index of pandas. */
   private static final Pattern IGNORED =
-      Pattern.compile("|(edge_?)?id|edge|index|key|type|label|time|timestamp|year");
+      Pattern.compile("|(edge_?)?id|edge|index|key|type|label|year");
 
   /**
    * @throws IllegalArgumentException if the names leave source or target open
@@ -52,7 +59,16 @@ record EdgeColumns(List<Integer> places, int count) {
             "the header does not tell which columns hold the learners; call them source and target");
       }
     }
-    return new EdgeColumns(places, names.size());
+    int time = only(TIME, names);
+    int until = only(UNTIL, names);
+    Check.argument(time >= 0 || until < 0, "the column until needs a column time or round");
+    return new EdgeColumns(places, names.size(), time, until, names.contains("round"));
+  }
+
+  private static int only(Pattern name, List<String> names) {
+    List<String> found = names.stream().filter(name.asMatchPredicate()).toList();
+    Check.argument(found.size() < 2, "the header has the columns %s; keep one of them", found);
+    return found.isEmpty() ? -1 : names.indexOf(found.getFirst());
   }
 
   /** Returns whether the words of a comment are column names, as in {@code # target source}. */
@@ -64,8 +80,8 @@ record EdgeColumns(List<Integer> places, int count) {
   }
 
   private static boolean isKnown(String name) {
-    return IGNORED.matcher(name).matches()
-        || ROLES.stream().anyMatch(role -> role.matcher(name).matches());
+    return Stream.concat(Stream.of(IGNORED, TIME, UNTIL), ROLES.stream())
+        .anyMatch(role -> role.matcher(name).matches());
   }
 
   /** Returns whether the columns are source, target and perhaps weight, as without a header. */

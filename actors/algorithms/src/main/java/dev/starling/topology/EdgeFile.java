@@ -4,11 +4,14 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Reads a graph from an edge-list file with one edge per line: see {@link EdgeLine}. The first line
- * may give the number of learners, and a header the order of the columns. Errors name the file and,
- * for a malformed edge, the line.
+ * may give the number of learners, and a header the order of the columns. With a column of times or
+ * rounds, the result is a {@link GraphSequence}. Errors name the file and, for a malformed edge,
+ * the line.
  */
 final class EdgeFile {
   private final Path file;
@@ -20,6 +23,9 @@ final class EdgeFile {
 
   /** The columns that a comment before the first edge names; null if there is none. */
   private EdgeColumns commented;
+
+  /** Null for a static graph. */
+  private EdgeTimes times;
 
   /** The highest learner of any edge; −1 before the first edge. */
   private int highest = -1;
@@ -41,7 +47,10 @@ final class EdgeFile {
   private static Topology read(GraphRequest request, boolean isDirected) {
     EdgeFile reader = new EdgeFile(file(request), request.learners());
     reader.readLines(request.files());
-    AdjacencyTopology topology = reader.topology(isDirected);
+    AdjacencyTopology topology =
+        reader.naming(() ->
+            reader.graphOf(
+                reader.times == null ? reader.edges : reader.edges.unweighted(), isDirected));
     int unreached = topology.firstUnreached();
     if (unreached >= 0) {
       throw new IllegalArgumentException(
@@ -54,7 +63,11 @@ final class EdgeFile {
               + " learners must be connected"
               + reader.advice());
     }
-    return topology;
+    return reader.times == null
+        ? topology
+        : reader.naming(() ->
+            reader.times.sequence(
+                reader.edges, topology, some -> reader.graphOf(some, isDirected)));
   }
 
   private String advice() {
@@ -63,11 +76,15 @@ final class EdgeFile {
         : ". The file has %d learners: use --learners %d".formatted(highest + 1, highest + 1);
   }
 
-  private AdjacencyTopology topology(boolean isDirected) {
+  private AdjacencyTopology graphOf(EdgeList some, boolean isDirected) {
+    return isDirected
+        ? AdjacencyTopology.directed(learners, some)
+        : AdjacencyTopology.undirected(learners, some);
+  }
+
+  private <T> T naming(Supplier<T> build) {
     try {
-      return isDirected
-          ? AdjacencyTopology.directed(learners, edges)
-          : AdjacencyTopology.undirected(learners, edges);
+      return build.get();
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
     }
@@ -101,13 +118,17 @@ final class EdgeFile {
       EdgeLine line = EdgeLine.of(text);
       if (line.isEmpty()) {
         readComment(text);
-      } else if (highest < 0 && line.count() >= 0) {
+      } else if (highest < 0 && times == null && line.count() >= 0) {
         requireLearners(line.count());
       } else if (highest < 0 && columns == null && line.isHeader()) {
         columns = EdgeColumns.of(line.names());
       } else {
         EdgeColumns named = columns == null ? commented : columns;
-        add(named == null ? line : line.ordered(named));
+        if (named != null && named.time() >= 0) {
+          addTimed(line, named);
+        } else {
+          add(named == null ? line : line.ordered(named));
+        }
       }
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(file + ", line " + lineNumber + ": " + e.getMessage(), e);
@@ -126,6 +147,18 @@ final class EdgeFile {
     if (count != learners) {
       throw new IllegalArgumentException(
           "the file has %d learners, not %d: use --learners %d".formatted(count, learners, count));
+    }
+  }
+
+  private void addTimed(EdgeLine line, EdgeColumns named) {
+    times = times == null ? new EdgeTimes(!named.hasRounds()) : times;
+    EdgeLine edge = line.ordered(named);
+    List<String> fields = line.fields(named);
+    if (edge.words().stream().allMatch(String::isEmpty)) {
+      times.addEmpty(fields.get(named.time()));
+    } else {
+      add(edge);
+      times.add(fields.get(named.time()), named.until() < 0 ? "" : fields.get(named.until()));
     }
   }
 

@@ -60,11 +60,16 @@ record EdgeLine(String text, List<String> words, boolean hasAttribute) {
     if (columns.isDefault() && (words.size() <= columns.count() || hasAttribute)) {
       return this;
     }
+    return new EdgeLine(text, columns.select(fields(columns)), false);
+  }
+
+  /** Returns the cells, empty ones included, if the line has as many as the header. */
+  List<String> fields(EdgeColumns columns) {
     List<String> fields =
         words.size() == columns.count()
             ? words
             : Arrays.stream(text.replace("\"", "").split("[,;\t]", -1)).map(String::strip).toList();
-    return new EdgeLine(text, columns.select(fields.size() > 1 ? fields : words), false);
+    return fields.size() > 1 ? fields : words;
   }
 
   /**
@@ -80,7 +85,8 @@ record EdgeLine(String text, List<String> words, boolean hasAttribute) {
     }
     int learner;
     try {
-      learner = Integer.parseInt(words.get(index));
+      // pandas writes a column with empty cells as floats.
+      learner = Integer.parseInt(words.get(index).replaceFirst("\\.0$", ""));
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException("\"" + words.get(index) + "\" is not a learner number", e);
     }

@@ -1,5 +1,6 @@
 package dev.starling.topology;
 
+import java.util.stream.IntStream;
 import org.agrona.collections.IntArrayList;
 import org.apache.commons.math3.util.ResizableDoubleArray;
 
@@ -41,6 +42,13 @@ final class EdgeList {
           "the graph would have %s edges, of which at most %s are stored"
               .formatted((long) edges, MOST));
     }
+  }
+
+  /** Returns a copy in which all weights are 1. */
+  EdgeList unweighted() {
+    EdgeList copy = new EdgeList();
+    IntStream.range(0, count()).forEach(edge -> copy.add(from(edge), to(edge)));
+    return copy;
   }
 
   int count() {

@@ -105,6 +105,21 @@ public final class TestSettings {
         0,
         Topologies.parse("complete", 2, 0),
         (learner, version) -> 0,
-        LayerRange.consecutive(parameters));
+        modelOf(parameters));
+  }
+
+  /** Returns a model of one layer, without data. */
+  public static LocalModel modelOf(int parameters) {
+    return new LocalModel() {
+      @Override
+      public List<LayerRange> layers() {
+        return LayerRange.consecutive(parameters);
+      }
+
+      @Override
+      public int samples() {
+        return 1;
+      }
+    };
   }
 }

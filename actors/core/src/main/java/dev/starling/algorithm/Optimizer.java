@@ -61,6 +61,14 @@ public interface Optimizer extends AutoCloseable {
     return false;
   }
 
+  /**
+   * Returns the vector that is evaluated and saved, after an update or a message has changed θ. It
+   * must stay valid until the next call; θ itself by default.
+   */
+  default ParameterVector evaluatedModel(ParameterVector theta) {
+    return theta;
+  }
+
   /** Clears the state after the model has been replaced. */
   void reset();
 

@@ -22,6 +22,8 @@ import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.params.TensorSpans;
+import dev.starling.topology.ChangingTopology;
+import dev.starling.topology.CurrentGraph;
 import dev.starling.topology.Topology;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
@@ -68,7 +70,16 @@ public final class Learner implements LearnerView, AutoCloseable {
   /** Null unless the algorithm reads the time. */
   private final GossipMethod.ProgressListener algorithmClock;
 
+  /** Null unless the graph changes. */
+  private final CurrentGraph graph;
+
   private LearnerState state = LearnerState.CREATED;
+
+  /** The latest {@link Optimizer#evaluatedModel}. */
+  private ParameterVector chosen;
+
+  /** The model of a stopped learner, which its host may overwrite with the best; null before. */
+  private ParameterVector finalModel;
 
   /** Whether a completed update is waiting for its round to be mixed. */
   private boolean isInRound;
@@ -112,7 +123,10 @@ public final class Learner implements LearnerView, AutoCloseable {
       SharedParts shared) {
     this.id = id;
     this.settings = shared.like(settings);
-    parts = LearnerParts.assemble(id, this.settings, task, topology, seed, incarnation, shared);
+    graph = topology instanceof ChangingTopology changing ? new CurrentGraph(changing) : null;
+    parts =
+        LearnerParts.assemble(
+            id, this.settings, task, graph == null ? topology : graph, seed, incarnation, shared);
     // Cached from the parts to save one pointer load per access.
     theta = parts.theta();
     versions = parts.versions();
@@ -126,6 +140,7 @@ public final class Learner implements LearnerView, AutoCloseable {
     silence = parts.silence();
     protocol = parts.protocol();
     algorithmClock = parts.method().progress();
+    chosen = theta;
     average = ModelAverage.of(this.settings, currentModel());
   }
 
@@ -356,6 +371,7 @@ public final class Learner implements LearnerView, AutoCloseable {
       if (isOutdated) {
         parts.averaging().discardBlock();
       }
+      chooseModel();
       armGossip(nowNs, effects);
       if (state == LearnerState.RUNNING) {
         timer.onVersionsAdvanced(nowNs, effects);
@@ -434,18 +450,41 @@ public final class Learner implements LearnerView, AutoCloseable {
 
   /**
    * Returns the model to evaluate and save: the moving average of anchored or primal gossip,
-   * otherwise θ, or its {@link ModelAverage} if one is configured. Owned like {@link
-   * #parameters()}.
+   * otherwise θ or the vector that a user's algorithm has chosen, or its {@link ModelAverage} if
+   * one is configured. Unlike θ, it includes personal tensors. Valid until the learner's next
+   * input.
    */
   public ParameterVector model() {
-    return average == null ? currentModel() : average.model(currentModel());
+    if (state == LearnerState.STOPPED && finalModel != null) {
+      return finalModel;
+    }
+    ParameterVector model =
+        updates.wholeModel(average == null ? currentModel() : average.model(currentModel()));
+    finalModel = state == LearnerState.STOPPED ? model : null;
+    return model;
+  }
+
+  /**
+   * Returns whether a peer's model cannot replace the learner's state, which then outlasts a
+   * graceful departure. Only a user's algorithm knows which part of its model is personal.
+   */
+  public boolean hasOwnState() {
+    return algorithmClock != null || updates.hasPersonalTensors();
+  }
+
+  /** Asks a user's algorithm during an input, so that a failure of its code fails the learner. */
+  private void chooseModel() {
+    if (algorithmClock != null) {
+      chosen = optimizer().evaluatedModel(theta);
+    }
   }
 
   private ParameterVector currentModel() {
-    return parts.averaging().model(theta);
+    return parts.averaging().model(chosen);
   }
 
   private void resetAverage() {
+    chooseModel();
     if (average != null) {
       average.resetTo(currentModel());
     }
@@ -573,6 +612,9 @@ public final class Learner implements LearnerView, AutoCloseable {
   }
 
   private void showTime(long nowNs) {
+    if (graph != null) {
+      graph.advanceTo(updates.updatesMade(), updates.elapsedNs(nowNs));
+    }
     if (algorithmClock != null) {
       algorithmClock.onProgress(
           updates.elapsedNs(nowNs), updates.updatesMade() - Version.count(versions.own()));
@@ -678,6 +720,7 @@ public final class Learner implements LearnerView, AutoCloseable {
 
   private void nextUpdate(long nowNs, LearnerEffects effects) {
     updates.onMixed(theta);
+    chooseModel();
     if (average != null) {
       average.onUpdate(currentModel(), counters.get(LearnerCounter.EXCHANGES_COMPLETED));
     }

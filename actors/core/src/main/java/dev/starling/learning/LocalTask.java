@@ -1,10 +1,12 @@
 package dev.starling.learning;
 
+import dev.starling.algorithm.LocalModel;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.learning.mixing.FirstDraws;
 import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.learning.mixing.MixedModel;
 import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.params.Kernels;
 import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -22,12 +24,13 @@ import java.util.OptionalDouble;
  * memory, which learners on one thread may share, so a gradient is valid only until the next call
  * on that thread.
  */
-public interface LocalTask {
+public interface LocalTask extends LocalModel {
 
   /** Returns the length of θ. */
   int parameters();
 
   /** Returns the layers of θ; one for all of θ by default. */
+  @Override
   default List<LayerRange> layers() {
     return LayerRange.consecutive(parameters());
   }
@@ -36,9 +39,6 @@ public interface LocalTask {
   default TensorSpans tensors() {
     return TensorSpans.UNKNOWN;
   }
-
-  /** Returns the number of samples in the partition, at least 1. */
-  int samples();
 
   /** Creates the learner's optimizer, which the caller must close before this task's model. */
   default Optimizer createOptimizer(OptimizerSettings settings, int stepsPerUpdate) {
@@ -141,6 +141,24 @@ public interface LocalTask {
 
   /** Returns the gradient of the last batch, without weight decay. Callers must not keep it. */
   ParameterVector gradient();
+
+  /** Scales that gradient down to a Euclidean norm, if it is longer. */
+  default void clipGradient(float norm) {
+    Kernels.clipNorm(gradient(), norm);
+  }
+
+  /** Returns whether the model has tensors outside θ, which no peer could replace. */
+  default boolean hasPersonalTensors() {
+    return false;
+  }
+
+  /**
+   * Returns the model that consists of a θ and the learner's personal tensors, valid until the next
+   * call to this task; θ itself by default.
+   */
+  default ParameterVector wholeModel(ParameterVector theta) {
+    return theta;
+  }
 
   /**
    * Restores the learner's local (unshared) parameters after peers' models were mixed into θ. Does

@@ -9,7 +9,6 @@ import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdateSettings;
-import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.params.StateReader;
@@ -139,7 +138,7 @@ final class LocalTraining implements AutoCloseable {
       optimizer.scaleDecay(task.decayFactor());
       optimizer.restrictTo(task.withGradient());
       if (clipNorm > 0) {
-        Kernels.clipNorm(task.gradient(), clipNorm);
+        task.clipGradient(clipNorm);
       }
       optimizer.step(point, task.gradient(), rate);
       task.afterStep(point, rate);

@@ -310,6 +310,14 @@ final class UpdateProcess implements AutoCloseable {
     return training.task().prefetchSamples();
   }
 
+  ParameterVector wholeModel(ParameterVector theta) {
+    return training.task().wholeModel(theta);
+  }
+
+  boolean hasPersonalTensors() {
+    return training.task().hasPersonalTensors();
+  }
+
   long partitionHash() {
     return training.task().partitionHash();
   }

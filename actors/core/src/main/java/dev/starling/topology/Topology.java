@@ -3,10 +3,10 @@ package dev.starling.topology;
 /**
  * The communication graph over the learners 0 to {@link #size()} − 1, without self-loops.
  * Asynchronous learners push to their neighbours; they share no round counter, so for them a
- * time-varying graph is the union of its rounds. Synchronous learners read each other according to
- * {@link #rounds()}. On a directed graph, i pushes to j if and only if j reads i in some round; an
- * exchange starts in that direction, and its reply returns along the same edge. Immutable and
- * thread-safe.
+ * built-in time-varying graph is the union of its rounds. Synchronous learners read each other
+ * according to {@link #rounds()}. On a directed graph, i pushes to j if and only if j reads i in
+ * some round; an exchange starts in that direction, and its reply returns along the same edge.
+ * Immutable and thread-safe.
  */
 public interface Topology {
 
@@ -19,7 +19,8 @@ public interface Topology {
   int size();
 
   /**
-   * Returns the number of peers that {@code learner} may push to; 0 only if it is the sole learner.
+   * Returns the number of peers that {@code learner} may push to; 0 only if it is the sole learner,
+   * or the graph {@link #changes}.
    */
   int degree(int learner);
 
@@ -49,6 +50,16 @@ public interface Topology {
    * such a graph.
    */
   boolean isComplete();
+
+  /** Returns whether this is a {@link ChangingTopology}, or a view of one. */
+  default boolean changes() {
+    return false;
+  }
+
+  /** Returns the graph of this moment, for a view of one that {@link #changes}; else this one. */
+  default Topology now() {
+    return this;
+  }
 
   /** Returns the graph's mixing matrices for synchronous gossip. */
   MixingRounds rounds();

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The client, such as a hospital or a user, that each training and test sample comes from. Only
- * clients with training samples are listed. Immutable.
+ * The client, such as a hospital or a user, that each sample comes from. Only clients with training
+ * samples are listed. Immutable.
  */
 public final class Clients {
 
   /** The value for data whose samples have no clients. */
-  public static final Clients NONE = new Clients(List.of(), List.of(), List.of());
+  public static final Clients NONE = new Clients(List.of(), List.of(), List.of(), List.of());
 
   private static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
   private static final Pattern NUMBER =
@@ -25,9 +25,12 @@ public final class Clients {
 
   private final List<String> names;
   private final int[][] trainRows;
+  private final int[][] validationRows;
   private final int[][] testRows;
 
-  private Clients(List<String> names, List<String> ofTrain, List<String> ofTest) {
+  private Clients(
+      List<String> names, List<String> ofTrain, List<String> ofValidation, List<String> ofTest) {
+    validationRows = rowsByClient(names, ofValidation);
     this.names = names;
     trainRows = rowsByClient(names, ofTrain);
     testRows = rowsByClient(names, ofTest);
@@ -37,11 +40,17 @@ public final class Clients {
    * Returns the clients {@link #inOrder}.
    *
    * @param ofTrain the client of each training sample
-   * @param ofTest the client of each test sample; empty if unknown
+   * @param ofValidation the client of each validation sample; empty if unknown
+   * @param ofTest likewise
    * @param knowsAllNumbers false for a stored run, in which only integers count as numbers
    */
-  public static Clients of(List<String> ofTrain, List<String> ofTest, boolean knowsAllNumbers) {
-    return new Clients(inOrder(ofTrain, knowsAllNumbers ? NUMBER : INTEGER), ofTrain, ofTest);
+  public static Clients of(
+      List<String> ofTrain,
+      List<String> ofValidation,
+      List<String> ofTest,
+      boolean knowsAllNumbers) {
+    return new Clients(
+        inOrder(ofTrain, knowsAllNumbers ? NUMBER : INTEGER), ofTrain, ofValidation, ofTest);
   }
 
   /**
@@ -83,6 +92,11 @@ public final class Clients {
   /** Returns a client's rows of the training set in ascending order; at least one. */
   public int[] trainRows(int client) {
     return trainRows[client].clone();
+  }
+
+  /** Returns a client's rows of the validation set in ascending order; possibly none. */
+  public int[] validationRows(int client) {
+    return validationRows[client].clone();
   }
 
   /** Returns a client's rows of the test set in ascending order; possibly none. */

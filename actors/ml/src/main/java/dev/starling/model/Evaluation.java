@@ -1,6 +1,7 @@
 package dev.starling.model;
 
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,19 @@ public record Evaluation(double loss, double accuracy, int samples, List<MetricV
   /** Creates an evaluation without metrics. */
   public Evaluation(double loss, double accuracy, int samples) {
     this(loss, accuracy, samples, List.of());
+  }
+
+  /** Returns the unweighted mean of at least one evaluation, with the samples of all. */
+  public static Evaluation mean(List<Evaluation> all) {
+    ToDoubleFunction<String> mean =
+        name -> all.stream().mapToDouble(each -> each.score(name)).average().orElseThrow();
+    return new Evaluation(
+        mean.applyAsDouble(Criterion.LOSS.name()),
+        mean.applyAsDouble(Criterion.ACCURACY.name()),
+        all.stream().mapToInt(Evaluation::samples).sum(),
+        all.getFirst().metrics.stream()
+            .map(each -> new MetricValue(each.name(), mean.applyAsDouble(each.name())))
+            .toList());
   }
 
   /** Returns the loss, the accuracy or a metric; NaN if there is none of that name. */

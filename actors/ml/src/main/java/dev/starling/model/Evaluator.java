@@ -48,6 +48,13 @@ public final class Evaluator {
     return model instanceof TorchModel torch ? torch.withMetrics(data.size(), pass) : pass.get();
   }
 
+  /** Returns the loss of {@link #evaluate}, without the work for a module's metrics. */
+  static double loss(Model model, ParameterVector theta, DataSet data, Batch batch) {
+    return accumulate(model, theta, data, batch, ScoreAccumulator.UNWEIGHTED, false)
+        .evaluation()
+        .loss();
+  }
+
   private static ScoreAccumulator accumulate(
       Model model,
       ParameterVector theta,

@@ -2,6 +2,7 @@ package dev.starling.model;
 
 import dev.starling.data.NearestName;
 import dev.starling.learning.stage.StageCut;
+import dev.starling.params.NamedTensor;
 import dev.starling.params.ParameterVector;
 import dev.starling.python.PythonCode;
 import java.util.List;
@@ -131,6 +132,15 @@ public final class Models {
   public static NetworkStage stage(
       Model model, int[] cut, int stage, int rows, float[] classWeights) {
     return ((Network) model).stage(cut[stage], cut[stage + 1], rows, classWeights);
+  }
+
+  /** Returns the tensors of a model; one for each layer if the model names none. */
+  public static List<NamedTensor> namedTensors(Model model) {
+    return switch (model) {
+      case TorchModel module -> module.layout().namedTensors();
+      case Network network -> network.namedTensors();
+      default -> NamedTensor.ofLayers(model.layerRanges());
+    };
   }
 
   /** Returns the parameter count of each layer; empty for a model that cannot be cut. */

@@ -2,8 +2,10 @@ package dev.starling.model;
 
 import dev.starling.data.HeapFullException;
 import dev.starling.params.LayerRange;
+import dev.starling.params.NamedTensor;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -98,6 +100,25 @@ final class Network implements Model {
     return LayerRange.consecutive(
         LongStream.concat(LongStream.of(input.parameters()), Arrays.stream(layerParameters()))
             .toArray());
+  }
+
+  /** Returns the embeddings, if there are any, and W and b of each layer. */
+  List<NamedTensor> namedTensors() {
+    List<NamedTensor> tensors = new ArrayList<>();
+    if (!isAllDense()) {
+      tensors.add(NamedTensor.flat("embeddings", new LayerRange(0, input.parameters())));
+    }
+    List<Layer> dense = layers();
+    for (int i = 0; i < dense.size(); i++) {
+      Layer layer = dense.get(i);
+      LayerRange weights = new LayerRange(layer.weights(), layer.inputs() * layer.outputs());
+      tensors.add(
+          new NamedTensor(
+              "layer" + i + ".weight", List.of(layer.inputs(), layer.outputs()), weights));
+      tensors.add(
+          NamedTensor.flat("layer" + i + ".bias", new LayerRange(layer.biases(), layer.outputs())));
+    }
+    return tensors;
   }
 
   /** Returns the layers in [{@code from}, {@code to}) as a pipeline stage. */

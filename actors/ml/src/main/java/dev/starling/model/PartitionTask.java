@@ -7,6 +7,7 @@ import dev.starling.learning.LocalTask;
 import dev.starling.learning.mixing.FirstDraws;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.params.LayerRange;
+import dev.starling.params.NamedTensor;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
@@ -17,6 +18,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.DoubleSupplier;
+import org.agrona.CloseHelper;
 
 /**
  * A learner's local training task: a model and the learner's partition of the training set.
@@ -57,6 +60,18 @@ public final class PartitionTask implements LocalTask {
    * The amount by which the rows of this epoch are shifted from those of the partition, cyclically.
    */
   private int shift;
+
+  /** Null until the algorithm asks for a loss; the latest batch's rows are kept from then on. */
+  private LossProbe probe;
+
+  private int[] latestRows;
+  private int[] sortedRows;
+
+  /** The state of the random stream from which the latest batch has drawn its dropout. */
+  private long latestRandom;
+
+  /** Whether the latest batch still awaits its {@link #afterStep}. */
+  private boolean isInStep;
 
   /**
    * @param rows the partition, as row indices into {@code train}; copied
@@ -104,9 +119,7 @@ public final class PartitionTask implements LocalTask {
           "batch size " + batchSize + " must lie between 1 and " + sharedBatch.capacity());
     }
     this.start = start;
-    own =
-        OwnParameters.in(
-            torch == null ? LayerRange.covering(model.ownParameters()) : torch.ownRanges());
+    own = OwnParameters.in(ownRangesOf(model));
     next = rows.length;
   }
 
@@ -133,6 +146,7 @@ public final class PartitionTask implements LocalTask {
   }
 
   private void shiftBy(int rows) {
+    sortedRows = null;
     shift = Math.floorMod((long) shift + rows, train.size());
     for (int i = 0; i < order.length; i++) {
       order[i] = Math.floorMod((long) order[i] + rows, train.size());
@@ -147,6 +161,18 @@ public final class PartitionTask implements LocalTask {
   @Override
   public List<LayerRange> layers() {
     return model.layerRanges();
+  }
+
+  @Override
+  public List<NamedTensor> namedTensors() {
+    return Models.namedTensors(model);
+  }
+
+  /** Returns the ranges of θ that never take a peer's values. */
+  static List<LayerRange> ownRangesOf(Model model) {
+    return model instanceof TorchModel module
+        ? module.ownRanges()
+        : LayerRange.covering(model.ownParameters());
   }
 
   @Override
@@ -177,13 +203,14 @@ public final class PartitionTask implements LocalTask {
       int count = Math.min(batchSize - batch.rows(), order.length - next);
       batch.add(train, order, next, count);
       firstBatches.add(order, next, count);
+      if (latestRows != null) {
+        System.arraycopy(order, next, latestRows, batch.rows() - count, count);
+      }
       next += count;
     }
-    if (regularization == null) {
-      model.beforeBatch(random);
-    } else {
-      ((Network) model).beforeBatch(random, regularization.value());
-    }
+    latestRandom = random.state();
+    isInStep = true;
+    prepareBatch(random);
     if (torch != null && torch.device().isPresent()) {
       torch.expectNext(nextRows(), RandomStream.restored(random.state()));
     }
@@ -199,6 +226,46 @@ public final class PartitionTask implements LocalTask {
     return loss;
   }
 
+  private void prepareBatch(RandomStream random) {
+    if (regularization == null) {
+      model.beforeBatch(random);
+    } else {
+      ((Network) model).beforeBatch(random, regularization.value());
+    }
+  }
+
+  @Override
+  public double lossAt(ParameterVector theta, int[] samples, ParameterVector into) {
+    if (probe == null) {
+      probe = new LossProbe(model, train, batch, batchSize);
+      latestRows = new int[batchSize];
+      Arrays.setAll(latestRows, i -> order[Math.floorMod(next - batchSize + i, order.length)]);
+    }
+    int[] rows = samples == null ? latestRows : rowsOf(samples);
+    RandomStream random = RandomStream.restored(latestRandom);
+    DoubleSupplier loss =
+        () ->
+            into == null
+                ? probe.loss(theta, rows)
+                : probe.lossAndGradient(theta, rows, into, () -> prepareBatch(random));
+    if (!isInStep || library == null) {
+      return loss.getAsDouble();
+    }
+    if (torch == null) {
+      throw new IllegalStateException(
+          "a DL4J network cannot compute another loss during a step; ask for it in another method");
+    }
+    return torch.withinStep(loss);
+  }
+
+  /** Numbers the samples by their rows, since the order changes with every epoch. */
+  private int[] rowsOf(int[] samples) {
+    if (sortedRows == null) {
+      sortedRows = Arrays.stream(order).sorted().toArray();
+    }
+    return Arrays.stream(samples).map(sample -> sortedRows[sample]).toArray();
+  }
+
   /** Returns the next batch's rows in its {@code dataset:} file; none if a shuffle comes first. */
   private int[] nextRows() {
     return train.dataset() == null || order.length - next < batchSize
@@ -212,6 +279,13 @@ public final class PartitionTask implements LocalTask {
   public Optimizer createOptimizer(OptimizerSettings settings, int stepsPerUpdate) {
     return settings.rule().isTorch()
         ? torchLearner.createOptimizer(settings, stepsPerUpdate)
+        : settings.create(parameters());
+  }
+
+  /** Creates an optimizer whose state is apart from that of {@link #createOptimizer}. */
+  Optimizer createFurtherOptimizer(OptimizerSettings settings, int stepsPerUpdate) {
+    return settings.rule().isTorch()
+        ? torch.addLearner().createOptimizer(settings, stepsPerUpdate)
         : settings.create(parameters());
   }
 
@@ -266,6 +340,7 @@ public final class PartitionTask implements LocalTask {
 
   @Override
   public void afterStep(ParameterVector theta, double stepSize) {
+    isInStep = false;
     if (library != null) {
       library.afterStep(theta, stepSize);
     }
@@ -309,6 +384,7 @@ public final class PartitionTask implements LocalTask {
 
   @Override
   public void onClosed() {
+    CloseHelper.close(probe);
     own.forget();
   }
 

@@ -1,6 +1,7 @@
 package dev.starling.model;
 
 import dev.starling.params.LayerRange;
+import dev.starling.params.NamedTensor;
 import dev.starling.params.TensorSpans;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,6 +50,15 @@ public final class TorchLayout {
     String module() {
       return label.substring(0, label.lastIndexOf('.') + 1);
     }
+
+    NamedTensor named() {
+      int bracket = label.lastIndexOf('[');
+      String name = label.substring(0, bracket);
+      List<Integer> shape = shapeOf(label.substring(bracket + 1, label.indexOf(']', bracket)));
+      return role == Role.ENCODED || valuesOf(shape) != range.length()
+          ? NamedTensor.flat(name, range)
+          : new NamedTensor(name, shape, range);
+    }
   }
 
   private final List<Part> parts = new ArrayList<>();
@@ -75,18 +85,24 @@ public final class TorchLayout {
     Matcher ofLoss =
         OF_LOSS.matcher(savedLabels.substring(Math.min(ofModule.length(), savedLabels.length())));
     while (ofLoss.find()) {
-      int values =
-          Arrays.stream(ofLoss.group(2).split(",", -1))
-              .filter(size -> !size.isEmpty())
-              .mapToInt(Integer::parseInt)
-              .reduce(1, Math::multiplyExact);
-      add(ofLoss.group(1), Role.FROZEN, values);
+      add(ofLoss.group(1), Role.FROZEN, valuesOf(shapeOf(ofLoss.group(2))));
     }
     if (!labels().equals(savedLabels)) {
       throw new IllegalArgumentException(
           "%s has the tensors %s, but the saved model has %s"
               .formatted(code, ofModule, savedLabels));
     }
+  }
+
+  private static List<Integer> shapeOf(String sizes) {
+    return Arrays.stream(sizes.split(",", -1))
+        .filter(size -> !size.isEmpty())
+        .map(Integer::valueOf)
+        .toList();
+  }
+
+  private static int valuesOf(List<Integer> shape) {
+    return shape.stream().reduce(1, Math::multiplyExact);
   }
 
   private void add(String label, Role role, int values) {
@@ -128,6 +144,11 @@ public final class TorchLayout {
       lengths[layer] += parts.get(i).range.length();
     }
     return LayerRange.consecutive(lengths);
+  }
+
+  /** Returns the tensors. One whose bits are encoded has one dimension. */
+  List<NamedTensor> namedTensors() {
+    return parts.stream().map(Part::named).toList();
   }
 
   TensorSpans spans() {

@@ -3,6 +3,7 @@ package dev.starling.model;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.params.Device;
 import dev.starling.params.ParameterVector;
+import dev.starling.random.RandomStream;
 import java.util.OptionalDouble;
 
 /**
@@ -45,6 +46,13 @@ final class TorchLearner {
     queued = model.queueBatch(theta, batch, gradient, rate);
     hasLoss = earlier != null;
     return hasLoss ? earlier.await().getDouble() : 0;
+  }
+
+  /** Like {@link #nextBatch}, but waits for this batch's loss. */
+  double lossAndGradient(ParameterVector theta, Batch batch, ParameterVector gradient) {
+    model.selectLearner(number);
+    model.expectNext(new int[0], RandomStream.restored(0));
+    return model.lossAndGradient(theta, batch, gradient);
   }
 
   boolean hasLoss() {

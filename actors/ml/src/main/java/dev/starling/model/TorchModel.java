@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -73,6 +74,11 @@ public final class TorchModel implements LibraryModel {
   private TensorMask withGradient = TensorMask.ALL;
   private TensorMask withoutGradient = TensorMask.NONE;
   private DatasetReference dataset;
+
+  /** Null until {@link #withinStep} needs them. */
+  private ParameterVector spareParameters;
+
+  private ParameterVector spareGradients;
 
   /**
    * @param hasLearners whether learners train on this model, and so need its device
@@ -373,6 +379,24 @@ public final class TorchModel implements LibraryModel {
     return withGradient;
   }
 
+  /** Runs calls between a batch and its {@link #afterStep}, and then restores what that needs. */
+  double withinStep(DoubleSupplier calls) {
+    if (spareParameters == null) {
+      spareParameters = allocating(() -> ParameterVector.allocate(layout.length()));
+      spareGradients = allocating(() -> ParameterVector.allocate(layout.length()));
+    }
+    TensorMask with = withGradient;
+    TensorMask without = withoutGradient;
+    spareParameters.copyFrom(parameters);
+    spareGradients.copyFrom(gradients);
+    double result = calls.getAsDouble();
+    parameters.copyFrom(spareParameters);
+    gradients.copyFrom(spareGradients);
+    withGradient = with;
+    withoutGradient = without;
+    return result;
+  }
+
   /** Makes the user's optimizer for no learner, which checks it. */
   public TorchOptimizer tryOptimizer(OptimizerSettings settings, int stepsPerUpdate) {
     return addLearner().createOptimizer(settings, stepsPerUpdate);
@@ -538,6 +562,15 @@ public final class TorchModel implements LibraryModel {
   @Override
   public void close() {
     CloseHelper.closeAll(
-        parameters, gradients, direction, inputs, targets, weights, predictions, worker);
+        parameters,
+        gradients,
+        direction,
+        spareParameters,
+        spareGradients,
+        inputs,
+        targets,
+        weights,
+        predictions,
+        worker);
   }
 }

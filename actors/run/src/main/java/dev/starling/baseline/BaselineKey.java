@@ -53,6 +53,7 @@ public record BaselineKey(String hex) {
     if (!assembly.partitions().clientNames().isEmpty()) {
       parts.add("sites " + assembly.data().clients().fingerprint());
     }
+    assembly.ownSets().ifPresent(sets -> parts.add("own sets " + sets.fingerprint()));
     parts.add("seed " + run.seed()).add("learners " + run.learners());
     parts.add("model " + run.model()).add("common init " + run.commonInit());
     assembly.start().ifPresent(theta -> parts.add("from " + Arrays.hashCode(theta)));

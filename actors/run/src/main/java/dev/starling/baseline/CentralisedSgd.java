@@ -27,10 +27,15 @@ public record CentralisedSgd(RunAssembly assembly, double seconds) {
     try (Workspace workspace = assembly.newWorkspace(batch);
         Learner learner = assembly.newPooledLearner(settings(), workspace)) {
       new StandaloneHost(false, seconds)
-          .train(learner, updates, assembly, workspace, () -> progress.add(gradients));
+          .train(
+              learner,
+              updates,
+              assembly.withSharedSets(),
+              workspace,
+              () -> progress.add(gradients));
       return new BaselineScore(
-          workspace.evaluate(learner.parameters(), assembly.data().test()),
-          workspace.evaluate(learner.parameters(), assembly.data().validation()),
+          assembly.evaluateCommon(workspace, learner.parameters(), assembly.data().test()),
+          assembly.evaluateCommon(workspace, learner.parameters(), assembly.data().validation()),
           Fingerprint.of(learner.parameters()),
           IntStream.range(0, assembly.partitions().clientNames().size())
               .mapToObj(client ->

@@ -27,8 +27,9 @@ public record LocalOnlyBaseline(RunAssembly assembly, double seconds) {
       new StandaloneHost(paced, seconds)
           .train(learner, updates, assembly, workspace, () -> progress.add(gradients));
       return new BaselineScore(
-          workspace.evaluate(learner.parameters(), assembly.data().test()),
-          workspace.evaluate(learner.parameters(), assembly.data().validation()),
+          workspace.evaluate(learner.parameters(), assembly.partOf(id, assembly.data().test())),
+          workspace.evaluate(
+              learner.parameters(), assembly.partOf(id, assembly.data().validation())),
           Fingerprint.of(learner.parameters()),
           assembly.partitions().clientNames().isEmpty()
               ? List.of()

@@ -28,6 +28,7 @@ import dev.starling.run.ChurnEvent;
 import dev.starling.run.ChurnPlan;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.NamedTopology;
+import dev.starling.run.PersonalSettings;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
 import dev.starling.run.ScoreTarget;
@@ -106,17 +107,22 @@ final class DescriptionReader {
             settings.text(Keys.CHECKPOINT_DIR.name()), settings.get(Keys.CHECKPOINT_INTERVAL)),
         FilePaths.absolute("run.from", settings.get(Keys.FROM)),
         settings.get(Keys.STAGES),
-        Stream.of(settings.get(Keys.STAGE_NODES).split("[,;]", -1))
-            .map(String::strip)
-            .filter(name -> !name.isEmpty())
-            .toList(),
+        names(Keys.STAGE_NODES),
         StageLayersRule.parse(settings),
         new PrivacySettings(
             settings.get(Keys.DP_EPSILON),
             settings.get(Keys.DP_DELTA),
             settings.get(Keys.DP_CLIP_NORM),
             settings.get(Keys.DP_SAMPLING_RATE),
-            settings.get(Keys.DP_PARAMETER_NOISE)));
+            settings.get(Keys.DP_PARAMETER_NOISE)),
+        new PersonalSettings(names(Keys.PERSONAL), settings.get(Keys.EVALUATION_SETS)));
+  }
+
+  private List<String> names(Key<String> key) {
+    return Stream.of(settings.get(key).split("[,;]", -1))
+        .map(String::strip)
+        .filter(name -> !name.isEmpty())
+        .toList();
   }
 
   /** Parses the model, split and topology early, so that an error can name its file and line. */

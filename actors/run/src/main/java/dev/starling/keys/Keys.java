@@ -179,6 +179,12 @@ public final class Keys {
               "Independently initialized models average badly until gossip has brought them"
                   + " together.");
 
+  public static final Key<String> PERSONAL =
+      text("run.personal", "")
+          .help(
+              "Tensors or submodules that stay with their learner, separated by commas; * stands for any text.",
+              "They are never sent, under any algorithm. A PyTorch module has the names of its state_dict, and a built-in model layer0, layer1 and so on.");
+
   // data
 
   public static final Key<String> SOURCE =
@@ -292,6 +298,12 @@ public final class Keys {
               "The rules by which a stored run has parsed, split and scaled its tables.",
               "Only a run of an earlier release has a lower number, with which it keeps its rows and features.")
           .storedOnly();
+
+  public static final Key<String> EVALUATION_SETS =
+      choice("data.evaluation", "auto", "auto", "shared", "own")
+          .help(
+              "Whether all learners are validated and tested on the whole sets, or each on its own rows of them.",
+              "A learner's rows are those of its client or its entry in a file of partitions, and otherwise a share of each class as large as in training. auto is own with run.personal, or if that file lists validation or test rows.");
 
   public static final Key<Boolean> SPLIT_BINS =
       flag("data.split-bins", true)

@@ -29,7 +29,10 @@ final class GraphLaw {
   /** Returns the prediction, whose values are NaN if the run does not meet its assumptions. */
   synchronized GraphStaleness atUnitRates() {
     if (atUnitRates == null) {
-      atUnitRates = applies() ? graph().flatMap(this::predict).orElse(UNKNOWN) : UNKNOWN;
+      atUnitRates =
+          applies()
+              ? graph().filter(graph -> !graph.changes()).flatMap(this::predict).orElse(UNKNOWN)
+              : UNKNOWN;
     }
     return atUnitRates;
   }

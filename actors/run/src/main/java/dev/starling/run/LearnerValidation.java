@@ -12,6 +12,7 @@ import dev.starling.params.StateWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /**
  * Validates one learner's model during training, keeps the best model, and votes on the anneal. Its
@@ -21,7 +22,7 @@ import java.util.Optional;
 final class LearnerValidation implements AutoCloseable {
 
   private final RunDescription run;
-  private final DataSet rows;
+  private final IntFunction<DataSet> rows;
   private final Workspace workspace;
   private final ValidationSpacing spacing;
   private final PlateauRule plateau;
@@ -40,9 +41,9 @@ final class LearnerValidation implements AutoCloseable {
 
   LearnerValidation(RunAssembly assembly, Workspace workspace) {
     run = assembly.description();
-    rows = assembly.selectionPart();
+    rows = assembly::selectionPartOf;
     this.workspace = workspace;
-    spacing = new ValidationSpacing(rows.size(), run.steps().batch());
+    spacing = new ValidationSpacing(assembly.selectionRows(), run.steps().batch());
     plateau =
         new PlateauRule(
             (double) assembly.trainingRows() / run.steps().batch(), run.steps().perUpdate());
@@ -70,7 +71,9 @@ final class LearnerValidation implements AutoCloseable {
   Optional<AnnealVote> advance(Learner learner) {
     if (pass == null) {
       validatedSteps = stepsOf(learner);
-      pass = new ValidationPass(workspace, rows, learner.model(), updatesOf(learner), monitor());
+      pass =
+          new ValidationPass(
+              workspace, rows.apply(learner.id()), learner.model(), updatesOf(learner), monitor());
     }
     pass.evaluateSlice();
     if (!pass.isComplete()) {
@@ -88,7 +91,8 @@ final class LearnerValidation implements AutoCloseable {
   /** Returns the validation loss of the current model, which becomes no candidate by that. */
   double lossOf(Learner learner) {
     try (ValidationPass whole =
-        new ValidationPass(workspace, rows, learner.model(), 0, Criterion.LOSS)) {
+        new ValidationPass(
+            workspace, rows.apply(learner.id()), learner.model(), 0, Criterion.LOSS)) {
       return whole.complete().loss();
     }
   }
@@ -170,7 +174,9 @@ final class LearnerValidation implements AutoCloseable {
   }
 
   private ValidationPoint validateWhole(Learner learner, long updates) {
-    pass = new ValidationPass(workspace, rows, learner.model(), updates, monitor());
+    pass =
+        new ValidationPass(
+            workspace, rows.apply(learner.id()), learner.model(), updates, monitor());
     return completePass();
   }
 

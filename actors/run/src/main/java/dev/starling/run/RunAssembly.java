@@ -11,6 +11,7 @@ import dev.starling.data.LoadProgress;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.drift.ColumnProfile;
+import dev.starling.data.partition.OwnHeldOutSets;
 import dev.starling.data.partition.Partitions;
 import dev.starling.data.sample.Screening;
 import dev.starling.learning.Learner;
@@ -31,6 +32,8 @@ import dev.starling.model.ModelSpec;
 import dev.starling.model.ModelTraits;
 import dev.starling.model.Models;
 import dev.starling.model.PartitionTask;
+import dev.starling.model.PersonalTask;
+import dev.starling.model.PersonalTensors;
 import dev.starling.model.StagedModel;
 import dev.starling.model.TorchSpec;
 import dev.starling.params.ParameterVector;
@@ -53,6 +56,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Builds the learners of a run: opens the data, partitions them, and creates each learner on the
@@ -71,6 +75,7 @@ public final class RunAssembly {
   private final DataSet curvePart;
   private final DataSet selectionPart;
   private final Partitions partitions;
+  private final Optional<OwnHeldOutSets> ownSets;
   private final ModelSpec model;
   private final Topology topology;
   private final Origins origins;
@@ -116,7 +121,16 @@ public final class RunAssembly {
     this.share = share;
     this.from = from;
     this.screening = screening;
-    data = share.data().withHeldOut(screening.validation(), share.data().test());
+    ownSets = description.personal().ownSets(description, share.data(), share.partitions());
+    data =
+        share
+            .data()
+            .withHeldOut(screening.validation(), share.data().test())
+            .withNotes(
+                Stream.concat(
+                        share.data().notes().stream(),
+                        ownSets.map(OwnHeldOutSets::describe).stream())
+                    .toList());
     curvePart = data.validation().sample(MAX_CURVE_SAMPLES);
     selectionPart =
         description.validatesBySteps()
@@ -212,6 +226,7 @@ public final class RunAssembly {
                 description, opened.get().share, opened.get().screening, opened.get().from)
             : read(description, node);
     try (Workspace trial = RunInput.MODEL.open(description, assembly::newTrialWorkspace)) {
+      assembly.sentParameters(trial); // Refuses a name in run.personal that the model lacks.
       long parametersOfLearner = assembly.parametersOfLearner(trial.model(), learnersHere);
       ModelMemory.require(
           description,
@@ -380,9 +395,59 @@ public final class RunAssembly {
     return curvePart;
   }
 
-  /** Returns the validation rows that select the best model and detect a plateau. */
-  DataSet selectionPart() {
-    return selectionPart;
+  /** Returns the validation rows that select a learner's best model and detect a plateau. */
+  DataSet selectionPartOf(int learner) {
+    int most = description.validatesBySteps() ? ValidationSpacing.MAX_ROWS : MAX_CURVE_SAMPLES;
+    return ownSets.map(sets -> sets.validation(learner).sample(most)).orElse(selectionPart);
+  }
+
+  /** Returns the number of rows that {@link #selectionPartOf} has without own sets. */
+  int selectionRows() {
+    return selectionPart.size();
+  }
+
+  /** Returns the learners' own held-out rows; empty if all are scored on the whole sets. */
+  public Optional<OwnHeldOutSets> ownSets() {
+    return ownSets;
+  }
+
+  /**
+   * Returns the rows on which a learner is scored.
+   *
+   * @param part the test set, the validation set or {@link #curvePart}
+   */
+  public DataSet partOf(int learner, DataSet part) {
+    if (ownSets.isEmpty()) {
+      return part;
+    }
+    if (part.equals(data.test())) {
+      return ownSets.get().test(learner);
+    }
+    DataSet validation = ownSets.get().validation(learner);
+    return part.equals(data.validation()) ? validation : validation.sample(MAX_CURVE_SAMPLES);
+  }
+
+  /** Scores a model that all learners have: on a whole set, or by the mean over their own rows. */
+  public Evaluation evaluateCommon(Workspace workspace, ParameterVector model, DataSet part) {
+    return ownSets.isEmpty()
+        ? workspace.evaluate(model, part)
+        : Evaluation.mean(
+            IntStream.range(0, description.learners())
+                .mapToObj(learner -> workspace.evaluate(model, partOf(learner, part)))
+                .toList());
+  }
+
+  /** Returns the length of a learner's θ, which is that of the model without personal tensors. */
+  public int sentParameters(Workspace workspace) {
+    return personalTensors(workspace)
+        .map(PersonalTensors::sharedLength)
+        .orElse(workspace.parameters());
+  }
+
+  private Optional<PersonalTensors> personalTensors(Workspace workspace) {
+    return Optional.of(description.personal().tensors())
+        .filter(patterns -> !patterns.isEmpty())
+        .map(workspace::personalTensors);
   }
 
   /** Returns the size of the training set. At a site, that is the site's own. */
@@ -449,6 +514,15 @@ public final class RunAssembly {
         from,
         tasks,
         privacyPlans);
+  }
+
+  /** Returns the run without the learners' own held-out rows, for a model of all training rows. */
+  public RunAssembly withSharedSets() {
+    PersonalSettings shared = new PersonalSettings(List.of(), "shared");
+    return ownSets.isEmpty()
+        ? this
+        : new RunAssembly(
+            description.withPersonal(shared), share, screening, from, tasks, privacyPlans);
   }
 
   public Partitions partitions() {
@@ -628,9 +702,13 @@ public final class RunAssembly {
   }
 
   private LocalTask gossipingTask(int id, int incarnation, Workspace workspace) {
-    return description.repartitionsEachEpoch()
-        ? task(partitions.rows(id), workspace).repartitionedEachEpoch()
-        : plainTask(id, incarnation, workspace);
+    LocalTask task =
+        description.repartitionsEachEpoch()
+            ? task(partitions.rows(id), workspace).repartitionedEachEpoch()
+            : plainTask(id, incarnation, workspace);
+    return personalTensors(workspace)
+        .<LocalTask>map(division -> new PersonalTask((PartitionTask) task, division))
+        .orElse(task);
   }
 
   private LocalTask plainTask(int id, int incarnation, Workspace workspace) {

@@ -50,6 +50,7 @@ import java.util.stream.Stream;
  * @param stageNodes the node of each learner's stage, by name; empty to let the cluster choose
  * @param stageLayers the number of layers in each stage; empty to balance the stages' memory
  * @param privacy settings of DP-SGD
+ * @param personal the tensors and the held-out rows that are each learner's own
  */
 @RecordBuilder
 public record RunDescription(
@@ -74,7 +75,8 @@ public record RunDescription(
     int stages,
     List<String> stageNodes,
     List<Integer> stageLayers,
-    PrivacySettings privacy)
+    PrivacySettings privacy,
+    PersonalSettings personal)
     implements RunDescriptionBuilder.With {
   private static final double NANOS = 1e9;
 
@@ -104,6 +106,7 @@ public record RunDescription(
     }
     requireCanEmbed(model, stages, privacy);
     privacy.requireFits(data, model, limits, stages);
+    personal.requireFits(data, stages, privacy);
     boolean isPacedAtSites = data.isAtSites() && !ModelTraits.of(model).embedsColumns();
     if (limits.areUpdatesShared() && (privacy.isEnabled() || isPacedAtSites)) {
       throw new IllegalArgumentException(

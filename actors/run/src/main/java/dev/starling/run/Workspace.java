@@ -9,9 +9,11 @@ import dev.starling.model.Evaluation;
 import dev.starling.model.Evaluator;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
+import dev.starling.model.PersonalTensors;
 import dev.starling.model.ScoreAccumulator;
 import dev.starling.model.TorchModel;
 import dev.starling.params.ParameterVector;
+import java.util.List;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
@@ -35,6 +37,8 @@ public final class Workspace implements AutoCloseable {
 
   /** Allocated lazily, because only DP-SGD needs it. */
   private ClippedGradientSum clippedSum;
+
+  private PersonalTensors personalTensors;
 
   private final SharedParts sharedParts = new SharedParts(GossipMethods::create);
 
@@ -103,6 +107,14 @@ public final class Workspace implements AutoCloseable {
               : ParameterVector.allocate(model.parameters());
     }
     return gradient;
+  }
+
+  /** Divides the model once; a workspace serves one run. */
+  PersonalTensors personalTensors(List<String> patterns) {
+    if (personalTensors == null) {
+      personalTensors = new PersonalTensors(model, patterns);
+    }
+    return personalTensors;
   }
 
   ClippedGradientSum clippedSum() {

@@ -162,7 +162,10 @@ final class ChurnSchedule {
       }
       case LEAVE, CRASH -> {
         if (planned.get(learner)) {
-          presence.put(learner, new NodePlan.Churn(index, LearnerChange.leaving(learner)));
+          presence.put(
+              learner,
+              new NodePlan.Churn(
+                  index, LearnerChange.leaving(learner, event.kind() == ChurnEvent.Kind.LEAVE)));
           planned.clear(learner);
           live.clear(learner);
           if (event.kind() == ChurnEvent.Kind.CRASH) {

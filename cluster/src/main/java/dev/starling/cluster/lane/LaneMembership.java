@@ -75,9 +75,9 @@ final class LaneMembership {
           slots.enter(slot);
         }
       }
-      case LEAVE -> {
+      case LEAVE, CRASH -> {
         if (isPresent) {
-          slot.markAbsent(nowNs);
+          slot.markAbsent(change.kind() == LearnerChange.Kind.LEAVE, nowNs);
           slots.leave(slot);
           absent.put(change.learner(), slot);
         }

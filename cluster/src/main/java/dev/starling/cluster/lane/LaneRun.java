@@ -102,7 +102,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     workspace = prepared.assembly().newNodeWorkspace();
     slots = new SlotTable(prepared.description().learners(), lanes, laneClock);
     membership = new LaneMembership(slots);
-    control = new LaneControl(prepared, workspace.parameters(), slots, log);
+    control = new LaneControl(prepared, prepared.assembly().sentParameters(workspace), slots, log);
     know(prepared.liveAtFirst());
     checkpoints = new LaneCheckpoints(prepared, this, clock, log);
     returns = new LaneReturns(prepared, this);
@@ -535,7 +535,12 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     }
     long before = log.track().turnTo(Occupation.EVALUATE, learner.id(), Span.NOBODY);
     long startNs = clock.nanoTime();
-    evaluating(learner.id(), () -> evaluation[0] = workspace.evaluate(learner.model(), part));
+    evaluating(
+        learner.id(),
+        () ->
+            evaluation[0] =
+                workspace.evaluate(
+                    learner.model(), prepared.assembly().partOf(learner.id(), part)));
     log.spendWithin(LaneCounter.EVALUATION_NS, clock.nanoTime() - startNs);
     log.track().turnBack(before);
     // This may be the run's last event, and another lane may begin the next run first.

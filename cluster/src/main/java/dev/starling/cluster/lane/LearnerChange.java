@@ -16,8 +16,10 @@ public record LearnerChange(int learner, Kind kind, int incarnation, double spee
     START,
     /** The learner rejoins and waits for a peer's model. */
     AWAIT_MODEL,
-    /** The learner leaves, and its model is discarded. */
+    /** The learner leaves, and keeps its state only if no peer's model could replace that. */
     LEAVE,
+    /** The learner loses its state. */
+    CRASH,
     /** The learner slows down or speeds up. */
     SPEED
   }
@@ -28,8 +30,8 @@ public record LearnerChange(int learner, Kind kind, int incarnation, double spee
   }
 
   /** Creates a departure. */
-  public static LearnerChange leaving(int learner) {
-    return new LearnerChange(learner, Kind.LEAVE, 0, 1);
+  public static LearnerChange leaving(int learner, boolean isGraceful) {
+    return new LearnerChange(learner, isGraceful ? Kind.LEAVE : Kind.CRASH, 0, 1);
   }
 
   /** Creates a change to {@code speed} times the learner's normal speed. */

@@ -4,6 +4,9 @@ import akka.actor.typed.ActorRef;
 import dev.starling.actor.LearnerLane;
 import dev.starling.actor.LearnerMessage;
 import dev.starling.actor.StartingState;
+import dev.starling.checkpoint.Checkpoint;
+import dev.starling.checkpoint.CheckpointImage;
+import dev.starling.checkpoint.DamagedCheckpointException;
 import dev.starling.cluster.frames.FrameRun;
 import dev.starling.cluster.frames.FrameSender;
 import dev.starling.cluster.measure.LaneLog;
@@ -247,11 +250,26 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     }
   }
 
-  /** Closes a departing learner and discards its model. */
-  void markAbsent(long nowNs) {
+  /**
+   * Closes a departing learner. One that {@link Learner#hasOwnState} may keep that for its return.
+   */
+  void markAbsent(boolean isGraceful, long nowNs) {
+    if (isGraceful && learner.hasOwnState() && isSaveable()) {
+      deliver(() -> keepState(nowNs));
+    }
     isAbsent = true;
     hasAllSteps = false;
     closeLearner(nowNs);
+  }
+
+  private void keepState(long nowNs) {
+    CheckpointImage image = new CheckpointImage().begin(0, learner.id(), 0, 0, updates());
+    learner.save(image, nowNs);
+    try {
+      beginning.changeTo(StartingState.of(Checkpoint.of(image.finish())::state));
+    } catch (DamagedCheckpointException impossible) {
+      throw new IllegalStateException(impossible);
+    }
   }
 
   /** Installs {@code fresh} as the rejoining learner, with its own sender and input log. */

@@ -13,6 +13,7 @@ import dev.starling.kryo.MessageSchema;
 import dev.starling.kryo.StoredMessageReader;
 import dev.starling.measure.CounterTotals;
 import dev.starling.model.Criterion;
+import dev.starling.run.PersonalSettings;
 import dev.starling.run.ScoreTarget;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -44,6 +45,7 @@ public record ResultFormat(ActorSystem<?> system) {
       Map.ofEntries(
           Map.entry("NodeDeparture.stoppedBy", ""),
           Map.entry("RunResult.failure", ""),
+          Map.entry("RunDescription.personal", PersonalSettings.NONE),
           Map.entry("RunDescription$Data.extendsKnots", false),
           // The target has ended the run or not, and its configuration still names it.
           Map.entry("RunDescription$Limits.until", ScoreTarget.NONE),

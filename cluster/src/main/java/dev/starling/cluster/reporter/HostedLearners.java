@@ -247,7 +247,7 @@ final class HostedLearners {
       stay.presenceEvent = churn.event();
       if (change.isJoin() && stay.hasSeenChurn) {
         // The node may have missed the leave before this join. In a new slot, both are history.
-        changes.add(LearnerChange.leaving(change.learner()));
+        changes.add(LearnerChange.leaving(change.learner(), true));
         stay.status = Status.STARTED;
       }
       changes.add(change);

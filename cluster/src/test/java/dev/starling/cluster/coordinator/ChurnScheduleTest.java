@@ -35,7 +35,7 @@ class ChurnScheduleTest {
   void shouldTellOfACrashWhenItIsDetected() {
     ChurnSchedule schedule = schedule(2, ChurnEvent.of(5, 0, ChurnEvent.Kind.CRASH));
     Change change = take(schedule, 5);
-    assertThat(change.changes()).containsExactly(LearnerChange.leaving(0));
+    assertThat(change.changes()).containsExactly(LearnerChange.leaving(0, false));
     assertThat(BitSet.valueOf(change.live()).stream()).containsExactly(1, 2);
     assertThat(BitSet.valueOf(change.known()).stream()).containsExactly(0, 1, 2);
     assertThat(schedule.nextSeconds()).isEqualTo(7);
@@ -71,7 +71,7 @@ class ChurnScheduleTest {
     ChurnSchedule schedule =
         schedule(0, ChurnEvent.speed(0.5, 1, 2), leave(1, 0), leave(1, 0), join(1, 1));
     assertThat(take(schedule, 0.5).changes()).containsExactly(LearnerChange.speed(1, 2));
-    assertThat(take(schedule, 1).changes()).containsExactly(LearnerChange.leaving(0));
+    assertThat(take(schedule, 1).changes()).containsExactly(LearnerChange.leaving(0, true));
   }
 
   @Test
@@ -121,7 +121,7 @@ class ChurnScheduleTest {
     take(schedule, 7);
     schedule.regain(0, 8);
     seen.clear();
-    assertThat(take(schedule, 8).changes()).containsExactly(LearnerChange.leaving(0));
+    assertThat(take(schedule, 8).changes()).containsExactly(LearnerChange.leaving(0, true));
     assertThat(schedule.live().stream()).containsExactly(1, 2);
     assertThat(schedule.beginsAtOnce(0)).as("no recovery is awaited").isFalse();
   }

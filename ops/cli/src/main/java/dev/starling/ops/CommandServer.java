@@ -16,8 +16,9 @@ import picocli.CommandLine;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs the {@code predict} and {@code evaluate} commands of a Python script one after another, so
- * that only the first waits for a JVM to start. Each command reads its model and its data anew.
+ * Runs the {@code predict}, {@code evaluate} and {@code export} commands of a Python script one
+ * after another, so that only the first waits for a JVM to start. Each command reads its model and
+ * its data anew.
  *
  * <p>A request is a line with the command's words as a JSON array. The command's messages end with
  * a NUL, the exit code and a line end. Its result goes to a file of its own, because the JVM's logs

@@ -12,6 +12,7 @@ import dev.starling.ops.command.ConfigCommand;
 import dev.starling.ops.command.DoctorCommand;
 import dev.starling.ops.command.EvaluateCommand;
 import dev.starling.ops.command.ExperimentCommand;
+import dev.starling.ops.command.ExportCommand;
 import dev.starling.ops.command.FetchCommand;
 import dev.starling.ops.command.LocalCommand;
 import dev.starling.ops.command.MemberCommand;
@@ -82,6 +83,7 @@ final class Subcommands {
             new Subcommand(SchemaCommand.class, () -> new SchemaCommand()),
             new Subcommand(EvaluateCommand.class, () -> new EvaluateCommand()),
             new Subcommand(PredictCommand.class, () -> new PredictCommand()),
+            new Subcommand(ExportCommand.class, () -> new ExportCommand()),
             new Subcommand(ExperimentCommand.class, () -> new ExperimentCommand()),
             new Subcommand(AlgorithmsCommand.class, () -> new AlgorithmsCommand()),
             new Subcommand(TopologyCommand.class, () -> new TopologyCommand()),

@@ -20,6 +20,9 @@ import org.apache.commons.lang3.math.NumberUtils;
  */
 public record PlotAxes(
     Optional<Boolean> isXLogarithmic, Optional<Boolean> isYLogarithmic, Map<String, Axis> stated) {
+  /** Leaves all scales and labels to the plot. */
+  public static final PlotAxes NONE = new PlotAxes(Optional.empty(), Optional.empty(), Map.of());
+
   /** The name of the y axis of the learning curves. */
   public static final String CURVES = "curves";
 

@@ -98,7 +98,10 @@ public record StalenessExperiment(
   }
 
   Topology graph() {
-    return NamedTopology.open(topology, learners, seed);
+    Topology graph = NamedTopology.open(topology, learners, seed);
+    Check.argument(
+        !graph.changes(), "%s changes during a run, which needs engine = learners", topology);
+    return graph;
   }
 
   /** Returns whether the topology is the one named {@code complete}. */

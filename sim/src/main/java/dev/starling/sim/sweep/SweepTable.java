@@ -63,6 +63,20 @@ public final class SweepTable {
         .forEach(notes::add);
     cells.add(header());
     results.forEach(result -> cells.add(row(result)));
+    removeEmptyColumns(cells);
+  }
+
+  /** Removes the columns that have nothing below their header, in place. */
+  public static void removeEmptyColumns(List<List<String>> table) {
+    for (int column = table.getFirst().size() - 1; column >= 0 && table.size() > 1; column--) {
+      int at = column;
+      if (table.stream()
+          .skip(1)
+          .map(row -> row.get(at))
+          .allMatch(cell -> cell.isEmpty() || cell.equals(ABSENT))) {
+        table.forEach(row -> row.remove(at));
+      }
+    }
   }
 
   /** Returns the keys needed to distinguish the points, in addition to their arm labels. */

@@ -9,6 +9,7 @@ import dev.starling.run.Workspace;
 import dev.starling.sim.VirtualCluster;
 import dev.starling.sim.experiment.TrialPlan;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * Measures time to accuracy: when every learner that has a model first reaches the plan's {@link
@@ -17,7 +18,7 @@ import java.util.List;
  */
 final class TargetProbe implements AutoCloseable {
   private final Workspace workspace;
-  private final DataSet test;
+  private final IntFunction<DataSet> test;
   private final TrialPlan.Target target;
 
   private int suspect;
@@ -27,7 +28,7 @@ final class TargetProbe implements AutoCloseable {
   TargetProbe(RunAssembly assembly, TrialPlan plan) {
     target = plan.target(assembly.description());
     workspace = assembly.newWorkspace();
-    test = assembly.data().test();
+    test = learner -> assembly.partOf(learner, assembly.data().test());
   }
 
   /** Returns whether the test accuracy needs further checks after the staleness window. */
@@ -78,7 +79,7 @@ final class TargetProbe implements AutoCloseable {
     for (int looked = 0; looked < cluster.size(); looked++) {
       Learner learner = cluster.learner(suspect);
       if (learner != null && learner.state() != LearnerState.AWAITING_MODEL) {
-        if (!target.score().isMetBy(workspace.evaluate(learner.model(), test))) {
+        if (!target.score().isMetBy(workspace.evaluate(learner.model(), test.apply(suspect)))) {
           return false;
         }
         hasListener = true;

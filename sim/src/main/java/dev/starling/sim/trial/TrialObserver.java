@@ -3,6 +3,7 @@ package dev.starling.sim.trial;
 import dev.starling.gossiprate.Placement;
 import dev.starling.gossiprate.pacing.TwoLevelLaw;
 import dev.starling.keys.Keys;
+import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;
@@ -37,6 +38,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   private final RunDescription run;
   private final DecayProbe decay;
   private final Consumer<MetricsRow> output;
+  private final Consumer<Learner> models;
 
   /** Null without machines. */
   private Placement placement;
@@ -58,7 +60,12 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
    * @param decay the probe shared with the earlier repeats
    */
   TrialObserver(
-      RunAssembly assembly, TrialPlan plan, DecayProbe decay, Consumer<MetricsRow> output) {
+      RunAssembly assembly,
+      TrialPlan plan,
+      DecayProbe decay,
+      Consumer<MetricsRow> output,
+      Consumer<Learner> models) {
+    this.models = models;
     this.output = output;
     this.plan = plan;
     this.decay = decay;
@@ -124,6 +131,11 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     if (followsDecay) {
       decay.look(cluster, seconds);
     }
+  }
+
+  @Override
+  public void onStopped(Learner learner) {
+    models.accept(learner);
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.starling.sim.trial;
 
+import dev.starling.learning.Learner;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.run.RunAssembly;
 import dev.starling.sim.experiment.TrialPlan;
 import java.util.function.Consumer;
 
@@ -10,6 +12,16 @@ public interface TrialOutput {
 
   /** Returns the consumer of one run's rows of metrics. Tuning runs have one too. */
   default Consumer<MetricsRow> rowsOf(TrialPlan plan, long seed) {
+    return _ -> {};
+  }
+
+  /** Returns whether {@link #modelsOf} is wanted. */
+  default boolean keepsModels() {
+    return false;
+  }
+
+  /** Returns the consumer of the stopped learners of one run in virtual time, unless it tunes. */
+  default Consumer<Learner> modelsOf(TrialPlan plan, RunAssembly assembly) {
     return _ -> {};
   }
 }

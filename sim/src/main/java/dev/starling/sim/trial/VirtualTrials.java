@@ -122,7 +122,10 @@ public final class VirtualTrials implements TrialHost {
   }
 
   private TrialMeasurement run(TrialPlan plan, long seed, DecayProbe decay) {
-    Measured best = runAtBestRate(plan, seed, decay);
+    Measured best =
+        output.keepsModels()
+            ? runAndKeepModels(tuned(plan, seed), seed, decay)
+            : runAtBestRate(plan, seed, decay);
     TrialMeasurement measured = best.metrics();
     if (plan.figures().contains(LearnerFigure.STRAGGLER_SECONDS)) {
       String speeds = "0.1" + ",1".repeat(plan.config(seed).describe(ID).learners() - 1);
@@ -181,12 +184,17 @@ public final class VirtualTrials implements TrialHost {
 
   /** Runs {@code plan} without its metrics, whose probes can take longer than the training. */
   private double validationLoss(TrialPlan plan, long seed) {
-    return measure(comparable(plan, seed).config(seed), plan.withoutMetrics(), new DecayProbe())
+    return measure(
+            comparable(plan, seed).config(seed), plan.withoutMetrics(), new DecayProbe(), false)
         .validationLoss();
   }
 
   private Measured runOnce(TrialPlan plan, long seed, DecayProbe decay) {
-    return measure(comparable(plan, seed).config(seed), plan, decay);
+    return measure(comparable(plan, seed).config(seed), plan, decay, false);
+  }
+
+  private Measured runAndKeepModels(TrialPlan plan, long seed, DecayProbe decay) {
+    return measure(comparable(plan, seed).config(seed), plan, decay, true);
   }
 
   /** Returns the plan with the keys that make algorithms comparable. */
@@ -197,14 +205,20 @@ public final class VirtualTrials implements TrialHost {
     return EqualWork.of(plan.needsTarget() ? plan.with("measuring.after-mixing=true") : plan, seed);
   }
 
-  private Measured measure(RunConfig config, TrialPlan plan, DecayProbe decay) {
+  private Measured measure(
+      RunConfig config, TrialPlan plan, DecayProbe decay, boolean keepsModels) {
     RunAssembly assembly = RunAssembly.openForAllLearners(config.describe(ID));
     assembly.requireScoresOfLimits();
     Optional<String> optimizer = ModuleChecks.beforeTraining(assembly);
     RunDescription run = assembly.description();
     VirtualOptions options = VirtualOptionsReader.read(config.virtual(), run);
     try (TrialObserver observer =
-        new TrialObserver(assembly, plan, decay, output.rowsOf(plan, run.seed()))) {
+        new TrialObserver(
+            assembly,
+            plan,
+            decay,
+            output.rowsOf(plan, run.seed()),
+            keepsModels ? output.modelsOf(plan, assembly) : _ -> {})) {
       VirtualOutcome outcome = VirtualRun.run(assembly, options, observer);
       double worst =
           outcome.learners().stream()

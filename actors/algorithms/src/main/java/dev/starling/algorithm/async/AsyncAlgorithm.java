@@ -7,6 +7,7 @@ import dev.starling.algorithm.NeighbourDraw;
 import dev.starling.algorithm.Setting;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.WordBuffer;
 import dev.starling.topology.Topology;
 import java.util.BitSet;
 import java.util.Optional;
@@ -68,7 +69,9 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
    * compressed.
    */
   public int endOf(int kind) {
-    return copies.map(SentCopies::words).orElse(parameters());
+    return sendsArrays()
+        ? WordBuffer.MAX_WORDS
+        : copies.map(SentCopies::words).orElse(parameters());
   }
 
   /** Returns whether messages of {@code kind} are pushes triggered by the gossip clock. */
@@ -76,9 +79,9 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
     return false;
   }
 
-  /** Returns whether messages of {@code kind} are sent compressed. */
+  /** Returns whether messages of {@code kind} are sent as words that need not be floats. */
   public boolean isPacked(int kind) {
-    return copies.isPresent();
+    return copies.isPresent() || sendsArrays();
   }
 
   /** Compresses, in place, the message that {@link #fill} has written. */
@@ -153,7 +156,9 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
 
   /** Lets the attack, if any, observe the message, then calls {@link #take}. */
   public final void receive(ParameterVector theta, int source, Contents message, Outbox out) {
-    attack().observe(message.from(), message.part());
+    if (!sendsArrays()) {
+      attack().observe(message.from(), message.part());
+    }
     take(theta, source, message, out);
   }
 

@@ -1,16 +1,23 @@
 package dev.starling.algorithm.async;
 
 import dev.starling.algorithm.Ages;
+import dev.starling.algorithm.Message;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import dev.starling.params.WordBuffer;
 
 /**
- * The payload of a message: a model-sized vector, or a range of one, and a scalar. Reused across
- * messages; used by one thread.
+ * The payload of a message: a model-sized vector, a range of one or a {@link Message}, and a
+ * scalar. Reused across messages; used by one thread.
  */
 public final class Contents implements AutoCloseable {
   private final ParameterVector vector;
   private final ParameterView part = new ParameterView();
+
+  /** Null unless the algorithm sends arrays. */
+  private final WordBuffer words;
+
+  private Message arrays;
   private int kind;
   private int from;
   private int to;
@@ -21,6 +28,11 @@ public final class Contents implements AutoCloseable {
 
   /** Allocates a payload for a model with that many parameters. */
   public Contents(int parameters) {
+    this(parameters, false);
+  }
+
+  public Contents(int parameters, boolean hasArrays) {
+    words = hasArrays ? new WordBuffer() : null;
     vector = ParameterVector.allocate(parameters);
   }
 
@@ -59,6 +71,38 @@ public final class Contents implements AutoCloseable {
 
   public int to() {
     return to;
+  }
+
+  /** Returns what frames carry: the vector, or the encoded arrays with room up to {@code end}. */
+  public ParameterVector payload(int end) {
+    return words == null ? vector : words.vector(end);
+  }
+
+  /** Returns the values that frames carry. With arrays, the scalar is their number. */
+  public int length() {
+    return words == null ? to - from : (int) number;
+  }
+
+  /** Encodes arrays as the payload. */
+  public void putArrays(Message message) {
+    to = message.words();
+    number = to;
+    message.encode(words.bytes(to));
+  }
+
+  /** Decodes a received payload, and returns whether it is a message. */
+  public boolean decodeArrays() {
+    try {
+      arrays = Message.decode(words.bytes(length()));
+      return true;
+    } catch (IllegalArgumentException malformed) {
+      return false;
+    }
+  }
+
+  /** Returns the result of {@link #decodeArrays}. */
+  public Message arrays() {
+    return arrays;
   }
 
   /** Replaces the vector's contents with a compressed model. */

@@ -2,6 +2,7 @@ package dev.starling.algorithm.custom;
 
 import dev.starling.algorithm.Setting;
 import dev.starling.params.LayerRange;
+import dev.starling.params.NamedTensor;
 import dev.starling.params.ParameterVector;
 import java.util.List;
 
@@ -48,6 +49,35 @@ public interface AlgorithmContext {
    */
   default List<LayerRange> layers() {
     return List.of();
+  }
+
+  /** Returns the tensors of the model, in their order in it, which they cover without gaps. */
+  default List<NamedTensor> tensors() {
+    return NamedTensor.ofLayers(layers());
+  }
+
+  /** Returns the number of the learner's own training samples. */
+  default int samples() {
+    return 0;
+  }
+
+  /**
+   * Returns the mean loss of any parameters on the learner's own data, as an evaluation computes
+   * it. The training is not affected.
+   *
+   * @param samples numbers below {@link #samples()}; none for the latest mini-batch
+   */
+  default double lossAt(ParameterVector parameters, int... samples) {
+    throw new UnsupportedOperationException("this context has no data");
+  }
+
+  /**
+   * Like {@link #lossAt}, but computes the training loss and writes its gradient. The latest
+   * mini-batch keeps its dropout masks and its augmentation.
+   */
+  default double lossAndGradientAt(
+      ParameterVector parameters, ParameterVector gradient, int... samples) {
+    throw new UnsupportedOperationException("this context has no data");
   }
 
   /**

@@ -1,13 +1,14 @@
 package dev.starling.algorithm.custom;
 
+import dev.starling.algorithm.Message;
 import dev.starling.params.ParameterVector;
 
 /**
  * A user's algorithm in which a learner sends after each of its updates and waits for no peer. No
  * staleness target applies to it, as one does to a {@link GossipAlgorithm}.
  *
- * <p>A message is one vector as long as the model. It may be lost or late. It is never delivered
- * twice, in part, or after a newer one from the same sender.
+ * <p>A message is one vector as long as the model, unless the class is a {@link WithArrays}. It may
+ * be lost or late. It is never delivered twice, in part, or after a newer one from the same sender.
  *
  * <p><b>Experimental:</b> may change between releases.
  */
@@ -38,4 +39,19 @@ public interface AsynchronousAlgorithm extends CustomAlgorithm {
    * finished training goes on calling both while others still train.
    */
   default void afterUpdate(ParameterVector model, long update) {}
+
+  /** An algorithm of this kind whose messages are named arrays of any size. */
+  interface WithArrays extends AsynchronousAlgorithm {
+    /** Makes the message for a peer when it leaves; may change the model. */
+    Message makeMessage(ParameterVector model, int peer);
+
+    /** Handles a message, with the other arguments of the method for vectors. */
+    void onMessage(ParameterVector model, Message message, int sender, long staleness);
+
+    @Override
+    default void onMessage(
+        ParameterVector model, ParameterVector message, int sender, long staleness) {
+      throw new IllegalStateException("an algorithm with arrays gets no vectors");
+    }
+  }
 }

@@ -32,6 +32,15 @@ public interface CustomAlgorithm {
   }
 
   /**
+   * Returns the vector that is evaluated and saved: the model, or one of the class's own that stays
+   * as it is until the next call. Runs after each update and each message; must not change the
+   * model.
+   */
+  default ParameterVector evaluatedModel(ParameterVector model) {
+    return model;
+  }
+
+  /**
    * Writes the state for a checkpoint, apart from {@linkplain AlgorithmContext#newVector vectors}.
    */
   default void save(StateWriter out) {}

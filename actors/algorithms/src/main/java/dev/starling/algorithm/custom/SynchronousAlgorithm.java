@@ -1,6 +1,9 @@
 package dev.starling.algorithm.custom;
 
+import dev.starling.algorithm.Message;
+import dev.starling.algorithm.WeightedMessage;
 import dev.starling.params.ParameterVector;
+import java.util.List;
 
 /**
  * A user's algorithm that runs in rounds: every learner writes a message, waits for the weighted
@@ -34,5 +37,23 @@ public interface SynchronousAlgorithm extends CustomAlgorithm {
   /** Applies the average of the messages, which must not be changed, to the model. */
   default void onAverage(ParameterVector model, ParameterVector average) {
     model.copyFrom(average);
+  }
+
+  /**
+   * Runs when a learner has come or gone, or the run is resumed. The neighbours and their weights
+   * may differ from now on, and some learners may have missed the latest round.
+   */
+  default void onMembershipChange() {}
+
+  /**
+   * An algorithm of this kind whose messages are named arrays of any size, and which sees each
+   * neighbour's. It works on any graph, and never {@link #averagesGlobally}.
+   */
+  interface WithArrays extends SynchronousAlgorithm {
+    /** Makes the message for all neighbours; must not change the model. */
+    Message makeMessage(ParameterVector model);
+
+    /** Applies the messages of a round to the model. The first is the learner's own. */
+    void onMessages(ParameterVector model, List<WeightedMessage> messages);
   }
 }

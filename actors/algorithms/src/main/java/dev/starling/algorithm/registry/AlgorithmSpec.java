@@ -12,6 +12,7 @@ import dev.starling.algorithm.custom.Metric;
 import dev.starling.algorithm.robust.Attacks;
 import dev.starling.algorithm.robust.RobustRules;
 import dev.starling.check.Check;
+import dev.starling.topology.ChangingTopology;
 import dev.starling.topology.MixingRounds;
 import dev.starling.topology.Topology;
 import java.util.ArrayList;
@@ -314,6 +315,11 @@ public final class AlgorithmSpec {
    * @throws IllegalArgumentException with the reason and an alternative
    */
   public AlgorithmSpec requireFits(Topology topology, AlgorithmSettings values) {
+    Check.argument(
+        timing != Timing.SYNCHRONOUS
+            || !(topology instanceof ChangingTopology changing && changing.followsTime()),
+        "%s runs in rounds, on whose time its learners cannot agree: give the graph by round, with a column round in place of time",
+        name);
     graph.check(topology, name);
     constraint.accept(values);
     boolean isRobust = RobustRules.parse(values.mixing()).isPresent();

@@ -13,8 +13,9 @@ final class AsynchronousAdapter extends MessageAdapter<AsynchronousAlgorithm> {
 
   AsynchronousAdapter(
       AlgorithmSetup setup,
-      Function<AlgorithmContext, ? extends AsynchronousAlgorithm> constructor) {
-    super(setup, constructor);
+      Function<AlgorithmContext, ? extends AsynchronousAlgorithm> constructor,
+      boolean sendsArrays) {
+    super(setup, constructor, sendsArrays);
   }
 
   @Override
@@ -40,12 +41,21 @@ final class AsynchronousAdapter extends MessageAdapter<AsynchronousAlgorithm> {
 
   @Override
   protected void write(int target, ParameterVector theta, Contents message) {
-    delegate().writeMessage(theta, message.vector(), target);
+    if (delegate() instanceof AsynchronousAlgorithm.WithArrays rule) {
+      message.putArrays(rule.makeMessage(theta, target));
+    } else {
+      delegate().writeMessage(theta, message.vector(), target);
+    }
   }
 
   @Override
   void deliver(ParameterVector theta, int source, Contents message) {
-    delegate().onMessage(theta, message.vector(), source, updatesSince(source, message.version()));
+    if (delegate() instanceof AsynchronousAlgorithm.WithArrays rule) {
+      rule.onMessage(theta, message.arrays(), source, updatesSince(source, message.version()));
+    } else {
+      delegate()
+          .onMessage(theta, message.vector(), source, updatesSince(source, message.version()));
+    }
   }
 
   @Override

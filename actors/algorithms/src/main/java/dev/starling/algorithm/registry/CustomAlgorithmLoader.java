@@ -57,12 +57,15 @@ final class CustomAlgorithmLoader {
 
   private static AlgorithmSpec declare(String name, PythonClass type) {
     Function<AlgorithmContext, PythonAlgorithm> factory =
-        context -> new PythonAlgorithm(type, context);
+        context ->
+            type.sendsArrays()
+                ? new PythonArrayAlgorithm(type, context)
+                : new PythonAlgorithm(type, context);
     AlgorithmSpec spec =
         switch (type.timing()) {
-          case GOSSIP -> gossip(name, factory);
-          case ASYNCHRONOUS -> asynchronous(name, factory);
-          case SYNCHRONOUS -> synchronous(name, factory);
+          case GOSSIP -> gossip(name, factory, type.sendsArrays());
+          case ASYNCHRONOUS -> asynchronous(name, factory, type.sendsArrays());
+          case SYNCHRONOUS -> synchronous(name, factory, type.sendsArrays());
         };
     return spec.withSettings(type.settings().toArray(Setting[]::new)).withMetrics(type.metrics());
   }
@@ -94,29 +97,45 @@ final class CustomAlgorithmLoader {
                   type.getName(), String.join(", ", KINDS.stream().map(Class::getName).toList())));
     }
     if (GossipAlgorithm.class.isAssignableFrom(type)) {
-      return gossip(name, factoryOf(type.asSubclass(GossipAlgorithm.class)));
+      return gossip(
+          name,
+          factoryOf(type.asSubclass(GossipAlgorithm.class)),
+          GossipAlgorithm.WithArrays.class.isAssignableFrom(type));
     }
     return AsynchronousAlgorithm.class.isAssignableFrom(type)
-        ? asynchronous(name, factoryOf(type.asSubclass(AsynchronousAlgorithm.class)))
-        : synchronous(name, factoryOf(type.asSubclass(SynchronousAlgorithm.class)));
+        ? asynchronous(
+            name,
+            factoryOf(type.asSubclass(AsynchronousAlgorithm.class)),
+            AsynchronousAlgorithm.WithArrays.class.isAssignableFrom(type))
+        : synchronous(
+            name,
+            factoryOf(type.asSubclass(SynchronousAlgorithm.class)),
+            SynchronousAlgorithm.WithArrays.class.isAssignableFrom(type));
   }
 
   private static AlgorithmSpec gossip(
-      String name, Function<AlgorithmContext, ? extends GossipAlgorithm> factory) {
-    return AlgorithmSpec.gossip(name, SUMMARY, setup -> new GossipAdapter(setup, factory))
+      String name,
+      Function<AlgorithmContext, ? extends GossipAlgorithm> factory,
+      boolean sendsArrays) {
+    return AlgorithmSpec.gossip(
+            name, SUMMARY, setup -> new GossipAdapter(setup, factory, sendsArrays))
         .sends("log n", AlgorithmSpec.MeanPreservation.UNKNOWN);
   }
 
   private static AlgorithmSpec asynchronous(
-      String name, Function<AlgorithmContext, ? extends AsynchronousAlgorithm> factory) {
+      String name,
+      Function<AlgorithmContext, ? extends AsynchronousAlgorithm> factory,
+      boolean sendsArrays) {
     return AlgorithmSpec.asynchronous(
-        name, SUMMARY, setup -> new AsynchronousAdapter(setup, factory));
+        name, SUMMARY, setup -> new AsynchronousAdapter(setup, factory, sendsArrays));
   }
 
   private static AlgorithmSpec synchronous(
-      String name, Function<AlgorithmContext, ? extends SynchronousAlgorithm> factory) {
+      String name,
+      Function<AlgorithmContext, ? extends SynchronousAlgorithm> factory,
+      boolean sendsArrays) {
     return AlgorithmSpec.synchronous(name, SUMMARY, setup -> new SynchronousAdapter(setup, factory))
-        .needs(GraphRequirement.DOUBLY_STOCHASTIC);
+        .needs(sendsArrays ? GraphRequirement.ANY : GraphRequirement.DOUBLY_STOCHASTIC);
   }
 
   private static <T> Function<AlgorithmContext, T> factoryOf(Class<T> type) {

@@ -11,8 +11,10 @@ import java.util.function.Function;
 /** Runs a user's {@link GossipAlgorithm}, whose messages the gossip clock triggers. */
 final class GossipAdapter extends MessageAdapter<GossipAlgorithm> {
   GossipAdapter(
-      AlgorithmSetup setup, Function<AlgorithmContext, ? extends GossipAlgorithm> constructor) {
-    super(setup, constructor);
+      AlgorithmSetup setup,
+      Function<AlgorithmContext, ? extends GossipAlgorithm> constructor,
+      boolean sendsArrays) {
+    super(setup, constructor, sendsArrays);
   }
 
   @Override
@@ -27,12 +29,20 @@ final class GossipAdapter extends MessageAdapter<GossipAlgorithm> {
 
   @Override
   protected void write(int target, ParameterVector theta, Contents message) {
-    delegate().writeMessage(theta, message.vector(), target);
+    if (delegate() instanceof GossipAlgorithm.WithArrays rule) {
+      message.putArrays(rule.makeMessage(theta, target));
+    } else {
+      delegate().writeMessage(theta, message.vector(), target);
+    }
   }
 
   @Override
   void deliver(ParameterVector theta, int source, Contents message) {
-    delegate().onMessage(theta, message.vector(), source, context().messageAge());
+    if (delegate() instanceof GossipAlgorithm.WithArrays rule) {
+      rule.onMessage(theta, message.arrays(), source, context().messageAge());
+    } else {
+      delegate().onMessage(theta, message.vector(), source, context().messageAge());
+    }
   }
 
   @Override

@@ -3,17 +3,22 @@ package dev.starling.algorithm.registry;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.LocalAlgorithm;
+import dev.starling.algorithm.LocalModel;
 import dev.starling.algorithm.NeighbourDraw;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.Setting;
 import dev.starling.algorithm.custom.AlgorithmContext;
 import dev.starling.algorithm.custom.Metric;
+import dev.starling.algorithm.robust.Attacks;
+import dev.starling.check.Check;
 import dev.starling.params.LayerRange;
+import dev.starling.params.NamedTensor;
 import dev.starling.params.ParameterVector;
 import dev.starling.topology.Topology;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -30,7 +35,7 @@ public final class LearnerContext implements AlgorithmContext {
   private final Topology topology;
   private final int learner;
   private final long seed;
-  private final List<LayerRange> layers;
+  private final LocalModel model;
   private final List<Metric> metrics;
 
   private final Map<String, DoubleSummaryStatistics> recent = new TreeMap<>();
@@ -49,7 +54,7 @@ public final class LearnerContext implements AlgorithmContext {
     topology = setup.topology();
     learner = setup.self();
     seed = setup.seed();
-    layers = setup.layers();
+    model = setup.model();
     metrics = AlgorithmRegistry.get(settings.name()).metrics();
   }
 
@@ -95,6 +100,14 @@ public final class LearnerContext implements AlgorithmContext {
 
   void setMessageAge(double changed) {
     messageAge = changed;
+  }
+
+  /** Rejects an attack on a class that sends arrays, since only the class knows what they mean. */
+  static void requireNoAttack(AlgorithmSetup setup) {
+    Check.argument(
+        setup.settings().attack().equals(Attacks.NONE),
+        "faults.attack changes vectors, but %s sends named arrays; let the class itself attack",
+        setup.settings().name());
   }
 
   /**
@@ -177,7 +190,41 @@ public final class LearnerContext implements AlgorithmContext {
 
   @Override
   public List<LayerRange> layers() {
-    return layers;
+    return model.layers();
+  }
+
+  @Override
+  public List<NamedTensor> tensors() {
+    return model.namedTensors();
+  }
+
+  @Override
+  public int samples() {
+    return model.samples();
+  }
+
+  @Override
+  public double lossAt(ParameterVector parameters, int... samples) {
+    return model.lossAt(parameters, checked(samples), null);
+  }
+
+  @Override
+  public double lossAndGradientAt(
+      ParameterVector parameters, ParameterVector gradient, int... samples) {
+    return model.lossAt(parameters, checked(samples), Objects.requireNonNull(gradient));
+  }
+
+  private int[] checked(int[] samples) {
+    for (int sample : samples) {
+      Check.argument(
+          sample >= 0 && sample < samples(),
+          "%s has asked for sample %s of learner %s, whose samples are 0 to %s",
+          name(),
+          sample,
+          learner,
+          samples() - 1);
+    }
+    return samples.length == 0 ? null : samples;
   }
 
   @Override

@@ -14,9 +14,17 @@ import java.util.function.Function;
 abstract class MessageAdapter<T extends CustomAlgorithm> extends AsyncAlgorithm {
   private final LearnerContext context;
   private final T delegate;
+  private final boolean sendsArrays;
 
-  MessageAdapter(AlgorithmSetup setup, Function<AlgorithmContext, ? extends T> constructor) {
+  MessageAdapter(
+      AlgorithmSetup setup,
+      Function<AlgorithmContext, ? extends T> constructor,
+      boolean sendsArrays) {
     super(setup);
+    this.sendsArrays = sendsArrays;
+    if (sendsArrays) {
+      LearnerContext.requireNoAttack(setup);
+    }
     context = new LearnerContext(setup);
     delegate = context.construct(constructor, this, this::vector);
   }
@@ -31,6 +39,11 @@ abstract class MessageAdapter<T extends CustomAlgorithm> extends AsyncAlgorithm 
 
   /** Calls the class's {@code onMessage}, while the context has the message's age. */
   abstract void deliver(ParameterVector theta, int source, Contents message);
+
+  @Override
+  public final boolean sendsArrays() {
+    return sendsArrays;
+  }
 
   @Override
   public final boolean needsLag() {
@@ -58,6 +71,11 @@ abstract class MessageAdapter<T extends CustomAlgorithm> extends AsyncAlgorithm 
   @Override
   protected final void move(ParameterVector theta, ParameterVector gradient, double size) {
     delegate.step(theta, gradient, size, local());
+  }
+
+  @Override
+  public final ParameterVector evaluatedModel(ParameterVector theta) {
+    return delegate.evaluatedModel(theta);
   }
 
   @Override

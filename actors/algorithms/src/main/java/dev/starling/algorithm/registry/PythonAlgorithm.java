@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 
 /**
  * One learner's instance of a Python class, of any kind. Only the methods that the class overrides
@@ -26,13 +27,15 @@ import java.util.stream.Stream;
  *
  * <p>A request is the instance's key, the context's time, loss and message age, and the method's
  * numbers. Vectors are copied through the {@link PythonSession}. A reply either ends the call, with
- * the recorded metrics and the result, or asks for a step of the optimizer or for neighbours.
+ * the recorded metrics and the result, or asks for a step of the optimizer, for a loss or for
+ * neighbours.
  */
-final class PythonAlgorithm
-    implements GossipAlgorithm, AsynchronousAlgorithm, SynchronousAlgorithm {
+sealed class PythonAlgorithm implements GossipAlgorithm, AsynchronousAlgorithm, SynchronousAlgorithm
+    permits PythonArrayAlgorithm {
   private static final byte DONE = 0;
   private static final byte STEP = 1;
   private static final byte DRAW = 2;
+  private static final byte LOSS = 4;
   private static final AtomicLong KEYS = new AtomicLong();
 
   private final long key = KEYS.incrementAndGet();
@@ -45,17 +48,30 @@ final class PythonAlgorithm
   /** The argument of the latest {@link #step}. */
   private Optimizer optimizer;
 
+  /** Null until the class has chosen a vector. */
+  private ParameterVector evaluated;
+
   PythonAlgorithm(PythonClass type, AlgorithmContext context) {
     this.type = type;
     this.context = context;
     int parameters = context.layers().stream().mapToInt(LayerRange::length).sum();
     List<String> fields = new ArrayList<>();
-    Stream.of(key, context.learner(), context.learners(), context.seed(), parameters)
+    Stream.of(
+            key,
+            context.learner(),
+            context.learners(),
+            context.seed(),
+            parameters,
+            context.samples())
         .forEach(number -> fields.add(number.toString()));
     fields.add(
         context.layers().stream()
             .map(layer -> Integer.toString(layer.offset() + layer.length()))
             .collect(Collectors.joining(" ")));
+    fields.add(
+        context.tensors().stream()
+            .map(tensor -> tensor.shape() + tensor.name())
+            .collect(Collectors.joining("\u001e")));
     type.settings().forEach(each -> fields.add(each.name() + "=" + context.getDouble(each)));
     session = PythonSession.join(type, parameters);
     ByteBuffer request = ByteBuffer.wrap(String.join("\0", fields).getBytes(UTF_8));
@@ -143,6 +159,24 @@ final class PythonAlgorithm
     }
   }
 
+  @Override
+  public void onMembershipChange() {
+    if (overrides("on_membership_change")) {
+      call("on_membership_change", request(0));
+    }
+  }
+
+  @Override
+  public ParameterVector evaluatedModel(ParameterVector model) {
+    if (!overrides("evaluated_model")) {
+      return model;
+    }
+    evaluated = evaluated == null ? ParameterVector.allocate(model.length()) : evaluated;
+    read(model, null, "evaluated_model", request(0));
+    evaluated.copyFrom(session.vector(1));
+    return evaluated;
+  }
+
   /** Writes a count and that many longs, which only Python can read. */
   @Override
   public void save(StateWriter out) {
@@ -172,6 +206,7 @@ final class PythonAlgorithm
     if (session == null) {
       return;
     }
+    CloseHelper.close(evaluated);
     session.remove(key);
     session.leave();
     session = null;
@@ -182,7 +217,7 @@ final class PythonAlgorithm
   }
 
   /** Returns a request with room for {@code bytes} of arguments. */
-  private ByteBuffer request(int bytes) {
+  ByteBuffer request(int bytes) {
     return ByteBuffer.allocate(32 + bytes)
         .putLong(key)
         .putDouble(context.seconds())
@@ -191,9 +226,17 @@ final class PythonAlgorithm
   }
 
   /** Calls a method that may change the model, and reads {@code operand} unless that is null. */
-  private void change(
+  ByteBuffer change(
       ParameterVector model, ParameterVector operand, String method, ByteBuffer request) {
-    session
+    ByteBuffer result = read(model, operand, method, request);
+    model.copyFrom(session.vector(0));
+    return result;
+  }
+
+  /** Like {@link #change}, but leaves the model as it is. */
+  ByteBuffer read(
+      ParameterVector model, ParameterVector operand, String method, ByteBuffer request) {
+    return session
         .host()
         .retrying(() -> {
           session.vector(0).copyFrom(model);
@@ -202,7 +245,6 @@ final class PythonAlgorithm
           }
           return callOnce(method, request);
         });
-    model.copyFrom(session.vector(0));
   }
 
   private ByteBuffer call(String method, ByteBuffer request) {
@@ -231,6 +273,16 @@ final class PythonAlgorithm
       optimizer.step(
           session.vector(question.get()), session.vector(question.get()), question.getDouble());
       return new byte[0];
+    }
+    if (kind == LOSS) {
+      boolean hasGradient = question.get() != 0;
+      int[] samples = new int[question.remaining() / Integer.BYTES];
+      question.asIntBuffer().get(samples);
+      double loss =
+          hasGradient
+              ? context.lossAndGradientAt(session.vector(2), session.vector(3), samples)
+              : context.lossAt(session.vector(2), samples);
+      return ByteBuffer.allocate(Double.BYTES).putDouble(loss).array();
     }
     int[] peers =
         kind == DRAW

@@ -79,6 +79,11 @@ record PythonClass(
     return methods.contains("tensors");
   }
 
+  /** Returns whether the class's messages are named arrays. */
+  boolean sendsArrays() {
+    return methods.contains("make_message") || methods.contains("on_messages");
+  }
+
   /** Returns whether a file has changed, as it may between two runs of one JVM. */
   boolean isOutdated() {
     return modifiedMs.entrySet().stream()

@@ -67,7 +67,7 @@ final class PythonSession {
 
   /**
    * Returns a vector that Python sees: 0 is the model, 1 the gradient or the message, and 2 and 3
-   * are for other arrays that the class gives to the optimizer.
+   * are for other arrays, which the class gives to the optimizer or wants a loss for.
    */
   ParameterVector vector(int index) {
     return vectors.get(index);

@@ -6,6 +6,7 @@ import dev.starling.algorithm.RoundMixing;
 import dev.starling.algorithm.StateFields;
 import dev.starling.algorithm.custom.AlgorithmContext;
 import dev.starling.algorithm.custom.SynchronousAlgorithm;
+import dev.starling.check.Check;
 import dev.starling.params.ParameterVector;
 import java.util.List;
 import java.util.function.Function;
@@ -25,6 +26,9 @@ final class SynchronousAdapter extends RoundAlgorithm {
     context = new LearnerContext(setup);
     delegate = context.construct(constructor, this, this::vector);
     try {
+      if (sendsArrays()) {
+        LearnerContext.requireNoAttack(setup);
+      }
       period = delegate.syncPeriod();
       if (period < 1) {
         throw new IllegalArgumentException(
@@ -54,7 +58,16 @@ final class SynchronousAdapter extends RoundAlgorithm {
     if ((round + 1) % period != 0) {
       return List.of();
     }
-    return delegate.averagesGlobally(round / period) ? withAll : withNeighbours;
+    boolean isGlobal = delegate.averagesGlobally(round / period);
+    if (delegate instanceof SynchronousAlgorithm.WithArrays rule) {
+      Check.argument(
+          !isGlobal,
+          "%s sends named arrays, which cannot be averaged globally; use the complete graph",
+          context.name());
+      return List.of(
+          RoundMixing.ofArrays(new RoundMixing.Arrays(rule::makeMessage, rule::onMessages)));
+    }
+    return isGlobal ? withAll : withNeighbours;
   }
 
   @Override
@@ -65,6 +78,23 @@ final class SynchronousAdapter extends RoundAlgorithm {
   @Override
   protected void move(ParameterVector theta, ParameterVector gradient, double size) {
     delegate.step(theta, gradient, size, local());
+  }
+
+  @Override
+  public boolean sendsArrays() {
+    return delegate instanceof SynchronousAlgorithm.WithArrays;
+  }
+
+  @Override
+  public void restart(boolean isFirst) {
+    if (!isFirst) {
+      delegate.onMembershipChange();
+    }
+  }
+
+  @Override
+  public ParameterVector evaluatedModel(ParameterVector theta) {
+    return delegate.evaluatedModel(theta);
   }
 
   @Override

@@ -150,7 +150,8 @@ final class AsyncSender implements Outbox, AutoCloseable {
     isSending = false;
     if (peerMessage.type() != PeerMessage.Type.REQUEST) {
       model.counters().count(outcome);
-      boolean wasPacked = wordsLeaving() > 1 && algorithm.isPacked(contents.kind());
+      boolean wasPacked =
+          wordsLeaving() > 1 && algorithm.isPacked(contents.kind()) && !algorithm.sendsArrays();
       model
           .counters()
           .add(LearnerCounter.PUSHES_PACKED, wasPacked && outcome == Offer.SENT ? 1 : 0);
@@ -177,7 +178,7 @@ final class AsyncSender implements Outbox, AutoCloseable {
     contents.begin(kind, algorithm.firstOf(kind), algorithm.endOf(kind));
     algorithm.fill(peerMessage.target(), model.theta(), contents);
     model.check().forget();
-    isBroken = !Kernels.isSane(contents.vector(), Float.MAX_VALUE);
+    isBroken = !algorithm.sendsArrays() && !Kernels.isSane(contents.vector(), Float.MAX_VALUE);
     if (!isBroken) {
       algorithm.pack(peerMessage.target(), contents);
     }
@@ -187,7 +188,7 @@ final class AsyncSender implements Outbox, AutoCloseable {
     peerMessage.aim(PeerMessage.Type.SHARE, peerMessage.target(), sequence, number);
     model.versions().copyTo(versions);
     peerMessage.carryVersions(versions, model.versions().own(), model.gossip().integral());
-    peerMessage.carryParameters(contents.vector(), contents.from(), contents.to());
+    peerMessage.carryParameters(contents.payload(contents.to()), contents.from(), contents.to());
     peerMessage.vouch();
     if (algorithm.isPush(kind)) {
       peerMessage.markPush();

@@ -20,17 +20,17 @@ final class IncomingMessage implements AutoCloseable {
   private long sequence;
   private long usedAt;
   private boolean hasNumber;
-  private int missing;
+  private long received;
 
-  IncomingMessage(int parameters) {
-    contents = new Contents(parameters);
+  IncomingMessage(int parameters, boolean hasArrays) {
+    contents = new Contents(hasArrays ? 0 : parameters, hasArrays);
   }
 
   /** Starts a message from any of its frames; {@code known} is the receiver's version vector. */
   void open(FrameView frame, int kind, int from, int to, VersionVector known) {
     isOpen = true;
     contents.begin(kind, from, to);
-    missing = to - from;
+    received = 0;
     source = frame.source();
     sequence = frame.pushSequence();
     hasNumber = false;
@@ -104,13 +104,13 @@ final class IncomingMessage implements AutoCloseable {
     if (!isWithin || !offsets.add(frame.offset())) {
       return false;
     }
-    contents.vector().copyFrom(frame.offset(), frame.parameters());
-    missing -= frame.length();
+    contents.payload(frame.offset() + frame.length()).copyFrom(frame.offset(), frame.parameters());
+    received += frame.length();
     return true;
   }
 
   boolean isWhole() {
-    return hasNumber && missing == 0 && metadata.isComplete();
+    return hasNumber && received == contents.length() && metadata.isComplete();
   }
 
   @Override

@@ -93,7 +93,7 @@ final class IncomingMessages implements AutoCloseable {
     IncomingMessage quietest = null;
     for (int at = 0; at < slots.length; at++) {
       if (slots[at] == null) {
-        slots[at] = new IncomingMessage(model.parameters());
+        slots[at] = new IncomingMessage(model.parameters(), algorithm.sendsArrays());
       }
       if (!slots[at].isOpen()) {
         return slots[at];

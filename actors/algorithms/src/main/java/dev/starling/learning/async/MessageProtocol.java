@@ -60,10 +60,10 @@ abstract class MessageProtocol implements GossipProtocol {
     this.model = model;
     counters = model.counters();
     kept = new BufferedMetadata(algorithm, model);
-    check = new FrameValidator(model.versions(), model.parameters());
+    check = new FrameValidator(model.versions(), model.parameters(), algorithm.sendsArrays());
     timeout = RoundTimeout.fixed(RoundTimeout.INITIAL_NS, settings.gossip().exchangeTimeoutNs());
     arriving = new IncomingMessages(settings.slotCount(), algorithm, model);
-    Contents contents = new Contents(model.parameters());
+    Contents contents = new Contents(model.parameters(), algorithm.sendsArrays());
     whole = new WholeModel(model, contents.vector());
     MessageOutbox outbox = new MessageOutbox(counters, outboxLimit());
     sender = new AsyncSender(model, algorithm, peers, whole, outbox, contents, incarnation);
@@ -260,6 +260,9 @@ abstract class MessageProtocol implements GossipProtocol {
    * Decompresses a message or reduces a cumulative sum to its increment; false if it is unusable.
    */
   private boolean isOpened(IncomingMessage peerMessage) {
+    if (algorithm.sendsArrays()) {
+      return peerMessage.contents().decodeArrays();
+    }
     if (algorithm.isPacked(peerMessage.contents().kind())) {
       return algorithm.unpack(peerMessage.source(), model.theta(), peerMessage.contents(), sender)
           && model.guard().isSane(peerMessage.contents().vector());

@@ -94,7 +94,7 @@ public final class GossipMethods {
         setup.incarnation(),
         setup.topology(),
         (learner, version) -> Version.behind(version, versions.of(learner)),
-        setup.task().layers());
+        setup.task());
   }
 
   private static AlgorithmSettings algorithmOf(GossipMethod.Setup setup) {

@@ -2,6 +2,7 @@ package dev.starling.learning.round;
 
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.learning.mixing.LivePeers;
+import dev.starling.topology.InducedRounds;
 import dev.starling.topology.MixingRounds;
 import dev.starling.topology.MixingRow;
 import dev.starling.topology.Topologies;
@@ -12,8 +13,8 @@ import java.util.Arrays;
  * The members of one membership epoch and their communication graphs. While all learners are live,
  * the graph is the run's topology. Otherwise the remaining learners are renumbered and mix along a
  * Base-2 graph, which preserves the mean for any number of learners. A Byzantine-robust rule needs
- * several models at a time, so it uses an exponential graph instead. Each learner computes this
- * locally. Immutable.
+ * several models at a time, so it uses an exponential graph instead. A graph that changes only
+ * loses the edges of the absent learners. Each learner computes this locally. Immutable.
  */
 final class RoundMembers {
   /** Null while all learners are live, since it would cost n ints for each of n learners. */
@@ -30,12 +31,17 @@ final class RoundMembers {
     place = isWhole ? self : Arrays.binarySearch(learners, self);
     hash = (isWhole ? topology.size() : Arrays.hashCode(learners)) & Integer.MAX_VALUE;
     everybody = Topologies.exactMean(peers.count());
-    MixingRounds chosen = isWhole ? topology.rounds() : ofThoseLeft(peers.count(), algorithm);
+    MixingRounds chosen = isWhole ? topology.rounds() : ofThoseLeft(topology, algorithm);
     neighbours = algorithm.graph(chosen, place);
   }
 
-  private MixingRounds ofThoseLeft(int count, RoundAlgorithm algorithm) {
-    return algorithm.isRobust() ? Topologies.parse("exponential", count, 0).rounds() : everybody;
+  private MixingRounds ofThoseLeft(Topology topology, RoundAlgorithm algorithm) {
+    if (topology.changes()) {
+      return new InducedRounds(topology.rounds(), learners);
+    }
+    return algorithm.isRobust()
+        ? Topologies.parse("exponential", learners.length, 0).rounds()
+        : everybody;
   }
 
   /** Whether the members are exactly the live learners in {@code peers}. */

@@ -1,9 +1,11 @@
 package dev.starling.learning.round;
 
+import dev.starling.algorithm.Message;
 import dev.starling.algorithm.RoundMixing;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.mixing.RoundTimeout;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.WordBuffer;
 import dev.starling.version.VersionVector;
 
 /**
@@ -15,6 +17,11 @@ final class RoundOffer implements AutoCloseable {
 
   private final ParameterVector vector;
   private final long[] versions;
+
+  /** Null unless the algorithm sends arrays. */
+  private final WordBuffer words;
+
+  private int wordCount;
   private long ownVersion;
   private long label = NONE;
   private RoundMixing mixing;
@@ -32,14 +39,25 @@ final class RoundOffer implements AutoCloseable {
 
   private int missing;
 
-  RoundOffer(int parameters, int origins) {
-    vector = ParameterVector.allocate(parameters);
+  RoundOffer(int parameters, int origins, boolean hasArrays) {
+    words = hasArrays ? new WordBuffer() : null;
+    vector = ParameterVector.allocate(hasArrays ? 0 : parameters);
     versions = new long[origins];
   }
 
   /** Returns the vector, which may be written only while {@link #isFree()}. */
   ParameterVector vector() {
     return vector;
+  }
+
+  /** Takes the place of writing the vector. */
+  void putArrays(Message message) {
+    wordCount = message.words();
+    message.encode(words.bytes(wordCount));
+  }
+
+  Message arrays() {
+    return Message.decode(words.bytes(wordCount));
   }
 
   /** Returns the label of the exchange that the vector belongs to, or {@link #NONE}. */
@@ -140,8 +158,11 @@ final class RoundOffer implements AutoCloseable {
   void fill(PeerMessage peerMessage, int from) {
     peerMessage.vouch();
     peerMessage.carryVersions(versions, ownVersion, 0);
-    int end = Math.min(mixing.to(), vector.length());
-    peerMessage.carryParameters(vector, Math.min(Math.max(from, mixing.from()), end), end);
+    int end = words == null ? Math.min(mixing.to(), vector.length()) : wordCount;
+    peerMessage.carryParameters(
+        words == null ? vector : words.vector(end),
+        Math.min(Math.max(from, mixing.from()), end),
+        end);
     if (mixing.isPacked()) {
       peerMessage.markPacked();
     }

@@ -3,6 +3,7 @@ package dev.starling.learning.round;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.algorithm.RoundMixing;
 import dev.starling.topology.MixingRow;
+import dev.starling.topology.Topology;
 import java.util.List;
 
 /**
@@ -13,6 +14,7 @@ import java.util.List;
  */
 final class RoundPlan {
   private final RoundAlgorithm algorithm;
+  private final boolean hasSchedule;
 
   private RoundMembers members;
   private List<RoundMixing> mixings;
@@ -22,7 +24,8 @@ final class RoundPlan {
   private long exchange;
   private long updates;
 
-  RoundPlan(RoundAlgorithm algorithm) {
+  RoundPlan(RoundAlgorithm algorithm, Topology topology) {
+    hasSchedule = algorithm.hasSchedule() || topology.changes();
     this.algorithm = algorithm;
   }
 
@@ -39,10 +42,11 @@ final class RoundPlan {
   }
 
   /**
-   * Returns the round with which a new epoch should continue; 0 if the algorithm has no schedule.
+   * Returns the round with which a new epoch should continue; 0 if neither the algorithm nor the
+   * graph has a schedule.
    */
   long position() {
-    return algorithm.hasSchedule() ? Math.min(updates, round) : 0;
+    return hasSchedule ? Math.min(updates, round) : 0;
   }
 
   /** Sets the position of a learner that has not begun an epoch yet. */

@@ -58,7 +58,7 @@ final class RoundStateMachine {
     this.offer = offer;
     this.sum = sum;
     this.sender = sender;
-    plan = new RoundPlan(algorithm);
+    plan = new RoundPlan(algorithm, topology);
     reading = new RoundReading(model.counters(), epoch, plan, sum, sender);
     readers = new RoundReaders(model.counters(), epoch, offer, sender);
   }
@@ -206,7 +206,9 @@ final class RoundStateMachine {
     if (!offer.isFree() || sender.isOfferLeaving()) {
       return false;
     }
-    if (plan.isFirstStage()) {
+    if (plan.mixing().arrays().isPresent()) {
+      offer.putArrays(plan.mixing().arrays().get().make().apply(model.theta()));
+    } else if (plan.isFirstStage()) {
       plan.mixing().offer().write(model.theta(), offer.vector());
     } else {
       offer.vector().copyFrom(sum.vector());
@@ -238,7 +240,12 @@ final class RoundStateMachine {
   private void finishExchange() {
     sum.finish();
     if (plan.isLastStage()) {
-      plan.mixing().take().use(model.theta(), offer.vector(), sum.vector());
+      plan.mixing()
+          .arrays()
+          .ifPresentOrElse(
+              arrays ->
+                  arrays.take().accept(model.theta(), sum.arrays(model.versions().owner(), offer)),
+              () -> plan.mixing().take().use(model.theta(), offer.vector(), sum.vector()));
       model.versions().raise(sum.versions());
       model.check().forget();
       model.counters().increment(LearnerCounter.EXCHANGES_COMPLETED);

@@ -1,11 +1,14 @@
 package dev.starling.learning.round;
 
+import dev.starling.algorithm.Message;
 import dev.starling.algorithm.RoundMixing;
+import dev.starling.algorithm.WeightedMessage;
 import dev.starling.algorithm.robust.Attack;
 import dev.starling.algorithm.robust.RobustRule;
 import dev.starling.learning.message.FrameView;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.WordBuffer;
 import dev.starling.topology.MixingRow;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,7 +20,7 @@ import java.util.stream.IntStream;
  * The weighted sum of the vectors that a learner receives in one exchange. Frames are added
  * directly from the transport's buffer, each once and in order per source. A Byzantine-robust rule
  * needs all models at once, so with such a rule one vector is buffered per neighbour and all are
- * aggregated at the end. Used by one thread.
+ * aggregated at the end. Messages of arrays are buffered too, and not summed. Used by one thread.
  */
 final class RoundSum implements AutoCloseable {
   private final ParameterVector sum;
@@ -26,13 +29,18 @@ final class RoundSum implements AutoCloseable {
   private final Optional<RobustRule> rule;
   private final List<ParameterVector> kept = new ArrayList<>();
   private final List<long[]> keptVersions = new ArrayList<>();
+  private final List<WordBuffer> keptArrays = new ArrayList<>();
   private boolean isKeeping;
+  private boolean hasArrays;
   private int[] sources = {};
   private float[] weights = {};
   private int[] versionsTaken = {};
   private int[] taken = {};
+
+  /** By source: the end of its elements. The first word of a message of arrays tells it. */
+  private int[] ends = {};
+
   private float own;
-  private int end;
   private int missing;
   private boolean hasOwn;
 
@@ -58,7 +66,10 @@ final class RoundSum implements AutoCloseable {
     weights = new float[degree];
     versionsTaken = new int[degree];
     taken = new int[degree];
-    end = Math.min(mixing.to(), sum.length());
+    hasArrays = mixing.arrays().isPresent();
+    int end = hasArrays ? mixing.to() : Math.min(mixing.to(), sum.length());
+    ends = new int[degree];
+    Arrays.fill(ends, end);
     Arrays.fill(taken, Math.min(mixing.from(), end));
     for (int index = 0; index < degree; index++) {
       sources[index] = members.learner(row.neighbour(index));
@@ -76,9 +87,14 @@ final class RoundSum implements AutoCloseable {
       kept.add(ParameterVector.allocate(sum.length()));
       keptVersions.add(new long[versions.length]);
     }
+    while (hasArrays && keptArrays.size() < degree) {
+      keptArrays.add(new WordBuffer());
+    }
     missing = degree;
     hasOwn = false;
-    sum.fill(0);
+    if (!hasArrays) {
+      sum.fill(0);
+    }
     Arrays.fill(versions, 0);
     keptVersions.forEach(known -> Arrays.fill(known, 0));
   }
@@ -87,7 +103,7 @@ final class RoundSum implements AutoCloseable {
   void addOwn(RoundOffer offer) {
     if (isKeeping) {
       sum.copyFrom(offer.vector());
-    } else {
+    } else if (!hasArrays) {
       Kernels.axpy(own, offer.vector(), sum);
     }
     offer.addVersionsTo(versions);
@@ -111,6 +127,17 @@ final class RoundSum implements AutoCloseable {
     }
   }
 
+  /** Returns the learner's own message and then its neighbours'. Call once the sum is complete. */
+  List<WeightedMessage> arrays(int self, RoundOffer offer) {
+    List<WeightedMessage> all = new ArrayList<>();
+    all.add(new WeightedMessage(self, own, offer.arrays()));
+    for (int at = 0; at < sources.length; at++) {
+      Message arrays = Message.decode(keptArrays.get(at).bytes(ends[at]));
+      all.add(new WeightedMessage(sources[at], weights[at], arrays));
+    }
+    return all;
+  }
+
   /** Returns the element-wise maximum of the versions of all vectors in the sum. */
   long[] versions() {
     return versions;
@@ -129,7 +156,7 @@ final class RoundSum implements AutoCloseable {
   /** Whether the whole vector of {@code source} has been added. */
   boolean has(int source) {
     int at = indexOf(source);
-    return at >= 0 && taken[at] == end && versionsTaken[at] == versions.length;
+    return at >= 0 && taken[at] == ends[at] && versionsTaken[at] == versions.length;
   }
 
   /** Whether {@code frame} has already been added. */
@@ -164,7 +191,11 @@ final class RoundSum implements AutoCloseable {
         return false;
       }
       attack.observe(frame.offset(), frame.parameters());
-      if (isKeeping) {
+      if (hasArrays) {
+        WordBuffer words = keptArrays.get(at);
+        words.vector(taken[at] + frame.length()).copyFrom(frame.offset(), frame.parameters());
+        ends[at] = words.bytes(1).getInt();
+      } else if (isKeeping) {
         kept.get(at).copyFrom(frame.offset(), frame.parameters());
       } else {
         Kernels.axpy(weights[at], frame.parameters(), sum, frame.offset());

@@ -74,12 +74,12 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
       MixedModel model) {
     this.peers = peers;
     counters = model.counters();
-    validator = new FrameValidator(model.versions(), model.parameters());
+    validator = new FrameValidator(model.versions(), model.parameters(), algorithm.sendsArrays());
     timeout =
         settings.exchangeTimeoutNs() == GossipSettings.MEASURED
             ? RoundTimeout.measured(LONGEST_WAIT_NS)
             : RoundTimeout.fixed(settings.exchangeTimeoutNs(), LONGEST_WAIT_NS);
-    offer = new RoundOffer(model.parameters(), model.versions().count());
+    offer = new RoundOffer(model.parameters(), model.versions().count(), algorithm.sendsArrays());
     sum =
         new RoundSum(
             model.parameters(), model.versions().count(), algorithm.attack(), algorithm.rule());

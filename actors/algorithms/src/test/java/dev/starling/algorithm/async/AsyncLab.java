@@ -6,7 +6,6 @@ import dev.starling.algorithm.SgdOptimizer;
 import dev.starling.algorithm.TestSettings;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.learning.StateBuffer;
-import dev.starling.params.LayerRange;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import dev.starling.topology.Topologies;
@@ -233,7 +232,7 @@ final class AsyncLab implements AutoCloseable {
             incarnation,
             topology,
             (other, version) -> FIRST + updates[other] - Version.count(version),
-            LayerRange.consecutive(gradient.length())));
+            TestSettings.modelOf(gradient.length())));
   }
 
   private long version(int source, long age) {

@@ -8,7 +8,6 @@ import dev.starling.algorithm.AlgorithmSetup;
 import dev.starling.algorithm.SgdOptimizer;
 import dev.starling.algorithm.TestSettings;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
-import dev.starling.params.LayerRange;
 import dev.starling.topology.Topologies;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +51,7 @@ class AsyncMixingTest {
               0,
               Topologies.parse("ring", 3, 0),
               (learner, version) -> 0,
-              LayerRange.consecutive(parameters));
+              TestSettings.modelOf(parameters));
       try (AsyncAlgorithm algorithm = AlgorithmRegistry.asynchronous(setup)) {
         int end = 0;
         for (int part = 0; part < algorithm.kinds(); part++) {

@@ -37,7 +37,10 @@ public enum FrameKind {
    * the bits of a non-negative float64.
    */
   NUMBER(Payload.VALUE),
-  /** A compressed model; see {@code algorithm.compress.Compressor}. */
+  /**
+   * A compressed model, as of {@code algorithm.compress.Compressor}, or an {@code
+   * algorithm.Message}.
+   */
   PACKED_MODEL(Payload.PARAMETERS),
   /**
    * The activations that a pipeline stage sends to the next; see {@code MicroBatchScheduler}.

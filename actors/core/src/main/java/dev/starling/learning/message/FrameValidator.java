@@ -1,6 +1,7 @@
 package dev.starling.learning.message;
 
 import dev.starling.gossiprate.StalenessTargetCapacity;
+import dev.starling.params.WordBuffer;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 
@@ -12,10 +13,19 @@ import dev.starling.version.VersionVector;
 public final class FrameValidator {
   private final VersionVector known;
   private final int parameters;
+  private final int packedWords;
 
   public FrameValidator(VersionVector known, int parameters) {
+    this(known, parameters, false);
+  }
+
+  /**
+   * @param takesArrays whether packed frames are of messages of any length
+   */
+  public FrameValidator(VersionVector known, int parameters, boolean takesArrays) {
     this.known = known;
     this.parameters = parameters;
+    packedWords = takesArrays ? WordBuffer.MAX_WORDS : parameters;
   }
 
   /**
@@ -29,7 +39,8 @@ public final class FrameValidator {
   }
 
   public boolean isWellFormed(FrameView frame) {
-    return isWellFormed(frame, known, parameters);
+    return isWellFormed(
+        frame, known, frame.kind() == FrameKind.PACKED_MODEL ? packedWords : parameters);
   }
 
   private static boolean isWellFormed(FrameView frame, VersionVector known, int parameters) {

@@ -1,5 +1,6 @@
 package dev.starling.data.partition;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import dev.starling.data.Clients;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSplit;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
@@ -24,10 +26,21 @@ import tools.jackson.databind.json.JsonMapper;
  * The user's own partitions, of the split {@code file:PATH}: a JSON array with an array of row
  * numbers per learner, or an object with one per client, which are taken {@link Clients#inOrder}.
  * The numbers count the {@link SourceRows} from 0. A row may be listed several times or not at all,
- * and is skipped if it is held out.
+ * and is skipped if it is held out. In place of its array, a learner may have an object with that
+ * array as {@code train}, and with its rows of separate sets as {@code validation} and {@code
+ * test}.
  */
 public record PartitionsFile(Path path) {
   static final String PREFIX = "file:";
+
+  /** A learner's rows; the held-out ones are null unless they are listed. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  record Entry(int[] train, int[] validation, int[] test) {
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static Entry of(int[] train) {
+      return new Entry(train, null, null);
+    }
+  }
 
   /** Returns the file that a split names; empty for any other split. */
   public static Optional<PartitionsFile> of(String split) {
@@ -42,32 +55,68 @@ public record PartitionsFile(Path path) {
    * @throws DataException if the file is missing or malformed
    */
   public int learners() {
-    return read().length;
+    return read().size();
+  }
+
+  /** Returns whether an entry lists validation or test rows. */
+  public boolean listsHeldOutRows() {
+    return read().stream().anyMatch(entry -> entry.validation != null || entry.test != null);
+  }
+
+  /** Returns each learner's rows of the validation or the test set; possibly none. */
+  int[][] heldOutRows(DataSplit data, boolean isTest) {
+    String name = isTest ? "test" : "validation";
+    int[] drawn =
+        (isTest ? data.sourceRows().test() : data.sourceRows().validation()).stream().toArray();
+    List<Entry> entries = read();
+    int[][] rows = new int[entries.size()][];
+    for (int learner = 0; learner < rows.length; learner++) {
+      int[] listed = isTest ? entries.get(learner).test : entries.get(learner).validation;
+      if (listed != null && drawn.length > 0) {
+        throw new DataException(
+            "%s lists %s rows, but that set has no source of its own: give data.%s, or remove those lists"
+                .formatted(path, name, name));
+      }
+      rows[learner] =
+          listed == null
+              ? positionsIn(drawn, entries.get(learner).train)
+              : requireBelow(
+                  (isTest ? data.test() : data.validation()).size(), listed, learner, name + " ");
+    }
+    return rows;
+  }
+
+  private static int[] positionsIn(int[] set, int[] rows) {
+    return Arrays.stream(rows)
+        .map(row -> Arrays.binarySearch(set, row))
+        .filter(sample -> sample >= 0)
+        .sorted()
+        .toArray();
+  }
+
+  private int[] requireBelow(int count, int[] rows, int learner, String set) {
+    for (int row : rows) {
+      if (row < 0 || row >= count) {
+        throw new DataException(
+            "%s gives learner %d the %srow %d, but the %sdata have the rows 0 to %d"
+                .formatted(path, learner, set, row, set, count - 1));
+      }
+    }
+    return rows;
   }
 
   Partitions partition(DataSplit data, int learners) {
-    int[][] rows = read();
+    int[][] rows = read().stream().map(entry -> entry.train).toArray(int[][]::new);
     if (learners != rows.length) {
       throw new DataException(
           "%s has %d partitions, but run.learners is %d; remove --learners"
               .formatted(path, rows.length, learners));
     }
-    int count = data.sourceRows().count();
     int[] training = data.sourceRows().training().stream().toArray();
     for (int learner = 0; learner < learners; learner++) {
-      for (int row : rows[learner]) {
-        if (row < 0 || row >= count) {
-          throw new DataException(
-              "%s gives learner %d the row %d, but the data have the rows 0 to %d"
-                  .formatted(path, learner, row, count - 1));
-        }
-      }
       rows[learner] =
-          Arrays.stream(rows[learner])
-              .map(row -> Arrays.binarySearch(training, row))
-              .filter(sample -> sample >= 0)
-              .sorted()
-              .toArray();
+          positionsIn(
+              training, requireBelow(data.sourceRows().count(), rows[learner], learner, ""));
       if (rows[learner].length == 0) {
         throw new DataException(
             "%s gives learner %d no training row; each needs one that is not held out for validation or testing"
@@ -77,27 +126,30 @@ public record PartitionsFile(Path path) {
     return new Partitions(data.train(), 0, rows);
   }
 
-  private static int[][] parse(byte[] json) {
+  private static List<Entry> parse(byte[] json) {
     JsonMapper mapper =
         JsonMapper.builder()
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
     try (JsonParser parser = mapper.createParser(json)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
-        return mapper.readValue(json, int[][].class);
+        return mapper.readValue(json, new TypeReference<>() {});
       }
     }
-    Map<String, int[]> byClient = mapper.readValue(json, new TypeReference<>() {});
-    return Clients.inOrder(byClient.keySet()).stream().map(byClient::get).toArray(int[][]::new);
+    Map<String, Entry> byClient = mapper.readValue(json, new TypeReference<>() {});
+    return Clients.inOrder(byClient.keySet()).stream().map(byClient::get).toList();
   }
 
-  private int[][] read() {
+  private List<Entry> read() {
     String expected =
-        " must be JSON with a list of row numbers per learner, such as [[0, 2], [1, 3]] or {\"0\": [0, 2], \"1\": [1, 3]}";
+        " must be JSON with a list of row numbers per learner, such as [[0, 2], [1, 3]] or {\"0\": [0, 2], \"1\": [1, 3]}; a list may also be {\"train\": [0, 2], \"validation\": [0], \"test\": [1]}";
     try (InputStream in = DataFile.open(path)) {
-      int[][] rows = parse(in.readAllBytes());
-      if (rows == null || rows.length == 0 || Arrays.asList(rows).contains(null)) {
+      List<Entry> rows = parse(in.readAllBytes());
+      if (rows == null
+          || rows.isEmpty()
+          || rows.stream().anyMatch(entry -> entry == null || entry.train == null)) {
         throw new DataException(path + expected);
       }
       return rows;

@@ -63,6 +63,7 @@ final class FileSplit {
   private int[] groups;
 
   private boolean isByTime;
+  private List<String> validationClients = List.of();
   private List<String> testClients = List.of();
 
   private FileSplit(SourceSpec source, FileSamples files, long seed, DataSchema known) {
@@ -118,6 +119,7 @@ final class FileSplit {
     }
     SampleReader.OtherPart validation = other("validation");
     SampleReader.OtherPart test = other("test");
+    validationClients = select(clients, parts, StratifiedHoldOut.VALIDATION);
     testClients = select(clients, parts, StratifiedHoldOut.TEST);
     boolean isScaled = known == null && FileSamples.isScaled(source);
     DataSplit data = SampleReader.split(file, parts, known, isScaled, validation, test, notes);
@@ -134,6 +136,7 @@ final class FileSplit {
         data,
         Clients.of(
             select(clients, parts, StratifiedHoldOut.TRAIN),
+            validationClients,
             testClients,
             reading.has(ReadingRule.NUMBERED_CLIENTS)),
         parts);
@@ -358,6 +361,8 @@ final class FileSplit {
               heldOutWarnings.addAll(Note.lines(otherFiles.warnings()));
               if (part.equals("test") && other.file.hasColumn(other.clientColumn())) {
                 testClients = other.file.cells(other.clientColumn());
+              } else if (other.file.hasColumn(other.clientColumn())) {
+                validationClients = other.file.cells(other.clientColumn());
               }
               String weights = source.option(WEIGHTS);
 

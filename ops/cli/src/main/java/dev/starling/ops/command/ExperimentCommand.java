@@ -1,13 +1,17 @@
 package dev.starling.ops.command;
 
 import dev.starling.check.Check;
+import dev.starling.data.Digests;
+import dev.starling.learning.Learner;
 import dev.starling.metrics.EvaluationLines;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.report.experiment.ExperimentRun;
 import dev.starling.ops.report.experiment.ResultsPage;
 import dev.starling.ops.results.KernelRecord;
+import dev.starling.ops.results.ModelFiles;
 import dev.starling.ops.terminal.ShellWord;
+import dev.starling.run.RunAssembly;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.RunLock;
 import dev.starling.sim.experiment.Experiment;
@@ -18,6 +22,7 @@ import dev.starling.sim.sweep.SweepRows;
 import dev.starling.sim.trial.RealTrials;
 import dev.starling.sim.trial.TrialOutput;
 import dev.starling.sim.trial.VirtualTrials;
+import dev.starling.summary.SummaryJson;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,6 +170,15 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
           "Runs in real time, on so many JVMs of this machine; --cluster does so on a cluster. Needs engine = learners.")
   private Integer jvms;
 
+  @Option(
+      names = "--keep-models",
+      description =
+          "Saves every learner's model under runs/ in the output directory; only in virtual time, and for runs that have no row yet.")
+  private boolean keepsModels;
+
+  /** Holds the models of the experiment that is running. */
+  private volatile Path runs;
+
   @ArgGroup(exclusive = false)
   private SubmitOptions cluster;
 
@@ -173,6 +187,21 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
         @Override
         public Consumer<MetricsRow> rowsOf(TrialPlan plan, long seed) {
           return EvaluationLines.ifRequested(console::println, plan.settings(seed));
+        }
+
+        @Override
+        public boolean keepsModels() {
+          return keepsModels;
+        }
+
+        @Override
+        public Consumer<Learner> modelsOf(TrialPlan plan, RunAssembly assembly) {
+          Check.argument(!assembly.description().isStaged(), "--keep-models needs run.stages = 1");
+          String keys = SummaryJson.line(plan.settings(assembly.description().seed()));
+          RunDirectory run = RunDirectory.at(runs.resolve(Digests.sha256(keys).substring(0, 12)));
+          run.write(run.root().resolve("keys.json"), keys + "\n");
+          ModelFiles.of(run, assembly).writeJson();
+          return learner -> run.writeLearner(learner.id(), learner.model().toArray());
         }
       };
 
@@ -189,6 +218,9 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
     }
     Check.atLeast("--jobs", jobs, 1);
     if (jvms != null || cluster != null) {
+      Check.argument(
+          !keepsModels,
+          "--keep-models works only in virtual time: remove it, or --jvms and --cluster");
       runInRealTime();
     } else if (name.equals(ALL)) {
       runAll(out == null ? Path.of(RUNS) : out);
@@ -274,6 +306,7 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
                   + " has points with trial.time = real: add --jvms N or --cluster HOST"
               : "--jvms and --cluster need engine = learners, and a point with trial.time = real");
     }
+    runs = directory.resolve("runs");
     Path rows = directory.resolve(SweepRows.FILE);
     KernelRecord.selectForExperiment(rows).ifPresent(console::warn);
     SweepProgress progress = new SweepProgress(console, SystemNanoClock.INSTANCE);

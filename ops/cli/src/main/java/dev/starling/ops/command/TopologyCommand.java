@@ -131,7 +131,9 @@ public final class TopologyCommand extends BaseCommand implements Runnable {
     Optional<Plot> plot = Optional.ofNullable(out).map(file -> plot(topology));
     GraphFacts facts = GraphFacts.of(topology);
     Optional<StalenessForecast> forecast =
-        StalenessForecast.of(topology, drawnBy, stalenessTarget, updateRate);
+        topology.changes()
+            ? Optional.empty()
+            : StalenessForecast.of(topology, drawnBy, stalenessTarget, updateRate);
     console.print(
         format == OutputFormat.JSON
             ? TopologyText.json(name, size, facts, forecast) + "\n"

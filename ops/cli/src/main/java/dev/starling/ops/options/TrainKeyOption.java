@@ -37,6 +37,7 @@ public enum TrainKeyOption {
   SPLIT(Group.TRAINED, Keys.SPLIT, "HOW", "--partition"),
   PLACEMENT(Group.TRAINED, Keys.PLACEMENT, "shared|local"),
   MODEL(Group.TRAINED, Keys.MODEL, "MODEL"),
+  PERSONAL(Group.TRAINED, Keys.PERSONAL, "NAME[,NAME...]"),
   STAGES(Group.TRAINED, Keys.STAGES, "N"),
   FROM(Group.TRAINED, Keys.FROM, "SAVED"),
   TOPOLOGY(Group.TRAINED, Keys.TOPOLOGY, "GRAPH"),

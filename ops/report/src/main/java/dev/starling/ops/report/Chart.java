@@ -38,6 +38,7 @@ public final class Chart {
   private static final int TITLE_DROP = 40;
   private static final int LABEL_GAP = 10;
   private static final int TALL_HEIGHT = 540;
+  private static final int COLUMN_HEIGHT = 320;
 
   private final XYChart canvas =
       new XYChart(Plot.WIDTH, Plot.HEIGHT) {
@@ -220,7 +221,22 @@ public final class Chart {
     // XChart puts the ticks on evenly spaced data, such as 0.07, 0.14, …, and not on round numbers.
     // Invisible points off any grid prevent it.
     add("", offGrid(across), offGrid(up), Pen.fill(Color.WHITE));
-    return new Plot(name, caption, Plot.WIDTH, height, legend.below(this::paint));
+    return new Plot(name, caption, Plot.WIDTH, height, legend.below(this::paint))
+        .withColumnFigure(
+            legend.below(this::paintForPaper), COLUMN_HEIGHT + legend.height(Plot.COLUMN_WIDTH));
+  }
+
+  /** A paper has the title in its caption. */
+  private void paintForPaper(Graphics2D graphics, int width, int height) {
+    canvas.getStyler().setChartTitleVisible(false);
+    // Shrinks a long title of the y axis until it fits.
+    double room = (height - FOOT) / new PlotText(y.title()).width();
+    canvas
+        .getStyler()
+        .setAxisTitleFont(
+            PlotText.TEXT.deriveFont((float) Math.min(1, room) * PlotText.TEXT.getSize2D()));
+    paint(graphics, width, height);
+    canvas.getStyler().setAxisTitleFont(PlotText.TEXT).setChartTitleVisible(true);
   }
 
   private void paint(Graphics2D graphics, int width, int height) {

@@ -1,10 +1,12 @@
 package dev.starling.ops.report;
 
+import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2D;
 import java.awt.Color;
 import java.awt.Dimension;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
 import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.List;
@@ -14,6 +16,11 @@ import javax.xml.parsers.ParserConfigurationException;
 import org.apache.batik.svggen.SVGGeneratorContext;
 import org.apache.batik.svggen.SVGGraphics2D;
 import org.apache.batik.svggen.SVGIDGenerator;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.PDPageContentStream;
+import org.apache.pdfbox.pdmodel.common.PDRectangle;
+import org.apache.pdfbox.util.Matrix;
 import org.w3c.dom.Element;
 
 /** A renderable plot with a file name and a caption. Thread-safe. */
@@ -23,6 +30,12 @@ public final class Plot {
 
   /** Default height of a standalone plot, in CSS pixels. */
   static final int HEIGHT = 500;
+
+  /** At this width in CSS pixels, the text has 8 points in a column of {@link #COLUMN_POINTS}. */
+  static final int COLUMN_WIDTH = 410;
+
+  /** 3.25 inches, the column of ICML and CVPR. */
+  private static final float COLUMN_POINTS = 234;
 
   /** Keeps a PNG sharp on high-density screens and in print. */
   private static final int PNG_PIXELS_PER_UNIT = 2;
@@ -37,6 +50,11 @@ public final class Plot {
   private final int width;
   private final int height;
   private final Painter painter;
+
+  /** The figure for a paper, which has no title, and its height at {@link #COLUMN_WIDTH}. */
+  private Painter forColumn;
+
+  private int columnHeight;
 
   /** Draws the plot at any size, without scaling the text. */
   @FunctionalInterface
@@ -55,6 +73,13 @@ public final class Plot {
     this.name = Objects.requireNonNull(name, "name");
     this.caption = Objects.requireNonNull(caption, "caption");
     this.painter = Objects.requireNonNull(painter, "painter");
+  }
+
+  /** Sets a narrow version of a plot that has just been made. */
+  Plot withColumnFigure(Painter figure, int figureHeight) {
+    forColumn = figure;
+    columnHeight = figureHeight;
+    return this;
   }
 
   /** Returns one plot that shows the panels below each other. */
@@ -92,8 +117,35 @@ public final class Plot {
     graphics.setRenderingHint(RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
     graphics.setRenderingHint(
         RenderingHints.KEY_FRACTIONALMETRICS, RenderingHints.VALUE_FRACTIONALMETRICS_ON);
-    paint(graphics, width, height);
+    paint(painter, graphics, width, height);
     return PngEncoder.encode(image);
+  }
+
+  /**
+   * Renders the plot as a PDF for one column of a paper, or for both if it has no narrow version.
+   * The text is drawn as outlines, so the file needs no fonts.
+   */
+  public byte[] toPdf() {
+    int across = forColumn == null ? width : COLUMN_WIDTH;
+    int down = forColumn == null ? height : columnHeight;
+    float scale = COLUMN_POINTS / COLUMN_WIDTH;
+    try (PDDocument document = new PDDocument()) {
+      PdfBoxGraphics2D graphics = new PdfBoxGraphics2D(document, across, down);
+      paint(forColumn == null ? painter : forColumn, graphics, across, down);
+      PDPage page = new PDPage(new PDRectangle(scale * across, scale * down));
+      document.addPage(page);
+      try (PDPageContentStream content = new PDPageContentStream(document, page)) {
+        content.transform(Matrix.getScaleInstance(scale, scale));
+        content.drawForm(graphics.getXFormObject());
+      }
+      // The default id has the time, and the same results are to give the same file.
+      document.setDocumentId(0L);
+      ByteArrayOutputStream file = new ByteArrayOutputStream();
+      document.save(file);
+      return file.toByteArray();
+    } catch (IOException impossible) {
+      throw new IllegalStateException(impossible);
+    }
   }
 
   /** Renders the plot as SVG, usable standalone or inline in HTML. */
@@ -110,7 +162,7 @@ public final class Plot {
       try {
         SVGGraphics2D graphics = new SVGGraphics2D(svgContext(), false);
         graphics.setSVGCanvasSize(new Dimension(across, down));
-        paint(graphics, across, down);
+        paint(painter, graphics, across, down);
         Element root = graphics.getRoot();
         root.setAttribute("viewBox", "0 0 " + across + " " + down);
         // The empty first child has the same id in every plot.
@@ -142,12 +194,12 @@ public final class Plot {
     return context;
   }
 
-  private synchronized void paint(Graphics2D graphics, int across, int down) {
+  private synchronized void paint(Painter version, Graphics2D graphics, int across, int down) {
     // Antialiasing would compute the coverage of every pixel of the background.
     graphics.setColor(Color.WHITE);
     graphics.fillRect(0, 0, across, down);
     graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
-    painter.paint(graphics, across, down);
+    version.paint(graphics, across, down);
     graphics.dispose();
   }
 }

@@ -1,5 +1,6 @@
 package dev.starling.ops.results;
 
+import dev.starling.check.Check;
 import dev.starling.data.DataSplit;
 import dev.starling.data.NumberedColumns;
 import dev.starling.data.Scale;
@@ -87,22 +88,44 @@ public record ModelFiles(RunDirectory directory, ModelDescription model) {
 
   /** Exports the model in its library's format; returns false if it has no library. */
   private boolean writeForLibrary() {
+    Optional<byte[]> file = forLibrary(model, NpyFile.read(directory.model()));
+    file.ifPresent(
+        bytes -> directory.write(isPython() ? directory.stateDict() : directory.dl4j(), bytes));
+    return file.isPresent();
+  }
+
+  /**
+   * Returns the file that {@link #writeForOthers} would write for any θ.
+   *
+   * @throws IllegalArgumentException if the model cannot be exported
+   */
+  public static byte[] export(ModelDescription model, float[] theta) {
+    return forLibrary(model, theta)
+        .orElseGet(() -> {
+          Optional<String> obstacle = OnnxFile.obstacle(model);
+          Check.argument(
+              obstacle.isEmpty(), "the model cannot be exported: %s", obstacle.orElse(""));
+          return OnnxFile.of(model, theta);
+        });
+  }
+
+  private static Optional<byte[]> forLibrary(ModelDescription model, float[] theta) {
     try (Model made =
-        specToExport().create(model.data().features(), model.data().target().classes().size(), 1)) {
+        specToExport(model)
+            .create(model.data().features(), model.data().target().classes().size(), 1)) {
       if (!(made instanceof LibraryModel library)) {
-        return false;
+        return Optional.empty();
       }
       ByteArrayOutputStream file = new ByteArrayOutputStream();
-      library.write(model.data(), NpyFile.read(directory.model()), file);
-      directory.write(isPython() ? directory.stateDict() : directory.dl4j(), file.toByteArray());
-      return true;
+      library.write(model.data(), theta, file);
+      return Optional.of(file.toByteArray());
     } catch (IOException fault) {
       throw new UncheckedIOException(fault);
     }
   }
 
   /** Prefers the user's network file, whose normalizer can then be exported unchanged. */
-  private ModelSpec specToExport() {
+  private static ModelSpec specToExport(ModelDescription model) {
     try {
       ModelSpec original = Models.parse(model.model()).withEmbeddings(model.embeddings());
       return original.definition().equals(model.definition()) ? original : model.spec();

@@ -89,6 +89,7 @@ public final class ExperimentRun {
       Files.writeString(
           directory.resolve(SECTION),
           ResultsSection.of(experiment, results, table.learningRates(), warnings, command));
+      Files.writeString(directory.resolve("results.tex"), LatexTable.of(experiment, results));
       List<String> lines = new ArrayList<>(table.lines());
       experiment.refused().forEach(each -> lines.add("skipped: " + each));
       ResultsSection.best(experiment, results).forEach(each -> lines.add(String.join("  ", each)));
@@ -108,6 +109,7 @@ public final class ExperimentRun {
     for (Plot picture : pictures) {
       Files.write(directory.resolve(picture.name() + ".png"), picture.toPng());
       Files.writeString(directory.resolve(picture.name() + ".svg"), picture.toSvg());
+      Files.write(directory.resolve(picture.name() + ".pdf"), picture.toPdf());
     }
   }
 

@@ -12,6 +12,7 @@ import dev.starling.sim.experiment.SweptFigure;
 import dev.starling.sim.experiment.TrialCurve.Axis;
 import dev.starling.sim.sweep.MeanCurve;
 import dev.starling.sim.sweep.MeanCurve.Value;
+import java.awt.Color;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -38,7 +39,7 @@ final class LearningCurveChart {
   /**
    * Returns the plots over each axis, for the experiment's first metric that has a curve. All
    * curves share one plot. If there are more points than colours, further plots show them arm by
-   * arm.
+   * arm. The disagreement and the mean model follow, over the steps.
    */
   static List<Plot> plots(Experiment experiment, List<MeanCurve> all, SeriesNotes notes) {
     SweptFigure metric =
@@ -57,15 +58,34 @@ final class LearningCurveChart {
       List<List<MeanCurve>> panels = panels(curves);
       String name = experiment.name() + "-curves-" + axis.key();
       if (panels.size() > 1 && curves.size() <= MAX_CURVES) {
-        plots.add(plot(name + "-all", "", curves, labels, experiment.axes()));
+        plots.add(plot(name + "-all", "", curves, labels, experiment));
       }
       for (int i = 0; i < Math.min(MAX_PANELS, panels.size()); i++) {
         String part = panels.size() == 1 ? "" : " (part %d of %d)".formatted(i + 1, panels.size());
         String suffix = i == 0 ? "" : "-" + (i + 1);
-        plots.add(plot(name + suffix, part, panels.get(i), labels, experiment.axes()));
+        plots.add(plot(name + suffix, part, panels.get(i), labels, experiment));
+      }
+    }
+    for (SweptFigure other : List.of(LearnerFigure.DISAGREEMENT, meanModelOf(all))) {
+      List<MeanCurve> curves =
+          all.stream().filter(c -> other.equals(c.metric()) && c.axis() == Axis.STEPS).toList();
+      if (!other.equals(metric) && !curves.isEmpty() && curves.size() <= MAX_CURVES) {
+        plots.add(
+            plot(
+                experiment.name() + "-curves-" + other.key(),
+                "",
+                curves,
+                labels,
+                experiment.withAxes(PlotAxes.NONE)));
       }
     }
     return plots;
+  }
+
+  private static SweptFigure meanModelOf(List<MeanCurve> all) {
+    return all.stream().anyMatch(curve -> LearnerFigure.MEAN_MODEL_ACCURACY.equals(curve.metric()))
+        ? LearnerFigure.MEAN_MODEL_ACCURACY
+        : LearnerFigure.MEAN_MODEL_LOSS;
   }
 
   /** Fits the y axis to the means, so that a wide interval of few seeds does not flatten them. */
@@ -74,7 +94,9 @@ final class LearningCurveChart {
       String part,
       List<MeanCurve> curves,
       Map<SweepPoint, String> labels,
-      PlotAxes axes) {
+      Experiment experiment) {
+    PlotAxes axes = experiment.axes();
+    ArmColours colours = ArmColours.of(experiment);
     // More bands would hide the lines.
     boolean hasBands =
         curves.size() <= Palette.RUNS.size()
@@ -86,7 +108,7 @@ final class LearningCurveChart {
                 axes.of(PlotAxes.nameOf(axis), axis.title()), axes.of(PlotAxes.CURVES, metric))
             .title("mean over seeds" + (hasBands ? ", with 95 % intervals" : ""));
     chart.x().fromZero();
-    List<Pen> pens = pens(curves.stream().map(curve -> curve.point().arm()).toList());
+    List<Pen> pens = pens(curves.stream().map(MeanCurve::point).map(colours::of).toList());
     Set<String> used = new HashSet<>(Set.of(""));
     for (int i = 0; i < curves.size(); i++) {
       MeanCurve curve = curves.get(i);
@@ -103,21 +125,20 @@ final class LearningCurveChart {
     return chart.tallPlot(name, metric + " over " + axis.title() + part);
   }
 
-  /** Gives each arm a colour and each of its curves a line style, if there are enough of both. */
-  private static List<Pen> pens(List<String> armOfCurve) {
-    List<String> arms = armOfCurve.stream().distinct().toList();
+  /**
+   * Gives each curve the colour that its arm has in every plot, and its own line style. The curves
+   * of a single arm get a colour each.
+   */
+  private static List<Pen> pens(List<Color> ofArms) {
     int hues = Palette.RUNS.size();
     boolean isByArm =
-        arms.size() > 1
-            && arms.size() <= hues
-            && arms.stream()
-                .allMatch(arm -> Collections.frequency(armOfCurve, arm) <= DASHES.length);
+        (ofArms.size() == 1 || ofArms.stream().distinct().count() > 1)
+            && ofArms.stream().allMatch(arm -> Collections.frequency(ofArms, arm) <= DASHES.length);
     List<Pen> pens = new ArrayList<>();
-    for (String arm : armOfCurve) {
+    for (Color arm : ofArms) {
       int i = pens.size();
-      int style = isByArm ? Collections.frequency(armOfCurve.subList(0, i), arm) : i / hues;
-      pens.add(
-          Pen.line(Palette.RUNS.get(isByArm ? arms.indexOf(arm) : i % hues), 2, DASHES[style]));
+      int style = isByArm ? Collections.frequency(ofArms.subList(0, i), arm) : i / hues;
+      pens.add(Pen.line(isByArm ? arm : Palette.RUNS.get(i % hues), 2, DASHES[style]));
     }
     return pens;
   }

@@ -54,9 +54,11 @@ final class ResultsSection {
       text.append('\n');
     }
     List<SweepKey> settings = SweepTable.settings(experiment, results);
-    line(text, header(experiment, settings, rates));
-    line(text, header(experiment, settings, rates).stream().map(cell -> "---").toList());
-    byPoint(results).forEach((point, ofPoint) -> line(text, row(point, settings, rates, ofPoint)));
+    List<List<String>> table = new ArrayList<>(List.of(header(experiment, settings, rates)));
+    byPoint(results).forEach((point, ofPoint) -> table.add(row(point, settings, rates, ofPoint)));
+    SweepTable.removeEmptyColumns(table);
+    table.add(1, table.getFirst().stream().map(cell -> "---").toList());
+    table.forEach(cells -> line(text, cells));
     if (!experiment.refused().isEmpty()) {
       text.append("\nSkipped configurations:\n\n");
       experiment.refused().forEach(each -> text.append("- ").append(escaped(each)).append('\n'));
@@ -79,7 +81,7 @@ final class ResultsSection {
         .toList();
   }
 
-  private static Map<SweepPoint, List<SweepResult>> byPoint(List<SweepResult> results) {
+  static Map<SweepPoint, List<SweepResult>> byPoint(List<SweepResult> results) {
     Map<SweepPoint, List<SweepResult>> points = new LinkedHashMap<>();
     results.forEach(
         result -> points.computeIfAbsent(result.point(), point -> new ArrayList<>()).add(result));

@@ -1,7 +1,7 @@
 package dev.starling.ops.report.experiment;
 
+import dev.starling.keys.Keys;
 import dev.starling.ops.report.Chart;
-import dev.starling.ops.report.Palette;
 import dev.starling.ops.report.Pen;
 import dev.starling.ops.report.Plot;
 import dev.starling.sim.experiment.Experiment;
@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import org.knowm.xchart.style.markers.Marker;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
@@ -28,8 +29,8 @@ import org.knowm.xchart.style.markers.SeriesMarkers;
  * Plots one metric of an experiment against the swept value. Measurements are points with 95 %
  * confidence intervals, and theory is a line; without theory, a dotted line joins the points. In an
  * arm label such as "push, ln n", the part before the comma selects the colour and the part after
- * it the marker shape. Each arm is drawn slightly smaller than the previous one, so that coinciding
- * arms remain visible. Not thread-safe.
+ * it the marker shape. Arms stand side by side at each value. With theory, each is instead drawn
+ * slightly smaller than the previous one, so that coinciding arms remain visible. Not thread-safe.
  */
 final class SweepChart {
   /** Marker sizes and line widths decrease from the first arm to the last. */
@@ -42,15 +43,8 @@ final class SweepChart {
   /** Unless the file states the scale, a metric whose max/min ratio exceeds this is logarithmic. */
   private static final double LINEAR_UP_TO = 100;
 
-  private static final Color[] COLOURS = {
-    Palette.BLUE,
-    Palette.VERMILLION,
-    Palette.GREEN,
-    Palette.PURPLE,
-    Palette.ORANGE,
-    Palette.SKY,
-    Palette.INK
-  };
+  /** The share of the x axis by which neighbouring arms stand apart. */
+  private static final double ARM_GAP = 0.018;
 
   private static final Marker[] SHAPES = {
     SeriesMarkers.CIRCLE,
@@ -82,6 +76,9 @@ final class SweepChart {
   /** The swept values in the file's order, if they are not numbers; else empty. */
   private final List<String> texts;
 
+  /** Whether nothing is swept but the arms, which then are the values of the x axis. */
+  private final boolean isByArm;
+
   private final Map<SweepPoint, Double> measuredXs = new HashMap<>();
 
   /**
@@ -96,14 +93,25 @@ final class SweepChart {
     results.stream()
         .filter(result -> against.equals(Optional.of(result.figure())))
         .forEach(result -> measuredXs.put(result.point(), result.measured().mean()));
-    texts = against.isPresent() ? List.of() : sweptTexts(experiment);
     SweepKey across = experiment.across();
+    List<String> armNames = experiment.points().stream().map(SweepPoint::arm).distinct().toList();
+    isByArm =
+        against.isEmpty()
+            && armNames.size() == experiment.points().size()
+            && armNames.size() > 1
+            && (across.key().equals(Keys.ALGORITHM.name())
+                || experiment.points().stream()
+                        .map(point -> point.setting(across))
+                        .distinct()
+                        .count()
+                    == 1);
+    texts = against.isPresent() ? List.of() : isByArm ? armNames : sweptTexts(experiment);
     xAxis =
         experiment
             .axes()
             .of(
                 against.map(SweptFigure::key).orElse(across.key()),
-                against.map(SweptFigure::title).orElse(across.title()));
+                against.map(SweptFigure::title).orElse(isByArm ? "" : across.title()));
     yAxis = experiment.axes().of(figure.key(), figure.title());
     List<SweepResult> all =
         results.stream().filter(result -> result.figure().equals(figure)).toList();
@@ -125,23 +133,50 @@ final class SweepChart {
     // Keep the arms in file order, whatever x range each covers.
     Map<SweepPoint, String> names = seriesNames(experiment, against.isPresent());
     List<String> arms = experiment.points().stream().map(names::get).distinct().toList();
-    List<String> families = arms.stream().map(SweepChart::family).distinct().toList();
+    ArmColours colours = ArmColours.of(experiment);
+    boolean hasTheory = drawn.stream().anyMatch(result -> !Double.isNaN(result.theory()));
+    // Points stay where a line of theory, or a measured x, gives their place a meaning.
+    double gap = hasTheory || against.isPresent() ? 0 : gap(drawn, isXLogarithmic, arms.size());
     List<String> members = arms.stream().map(SweepChart::member).distinct().toList();
     for (int i = 0; i < arms.size(); i++) {
       String arm = arms.get(i);
       double share = arms.size() == 1 ? 0.5 : i / (arms.size() - 1.0);
-      Color colour = COLOURS[families.indexOf(family(arm)) % COLOURS.length];
+      List<SweepPoint> ofArm =
+          experiment.points().stream().filter(point -> names.get(point).equals(arm)).toList();
+      Color colour = colours.of(ofArm.getFirst());
+      double shift = gap * (i - (arms.size() - 1) / 2.0);
       Marker shape = SHAPES[members.indexOf(member(arm)) % SHAPES.length];
       List<SweepResult> points =
           drawn.stream().filter(result -> names.get(result.point()).equals(arm)).toList();
-      String entry =
-          notes.legend(
-              arm,
-              experiment.points().stream().filter(point -> names.get(point).equals(arm)).toList());
+      String entry = notes.legend(arm, ofArm);
       theory(points, Pen.line(colour, between(LINE_MOST, LINE_LEAST, share)));
       measured(
-          entry, points, colour, shape, (int) Math.round(between(POINT_MOST, POINT_LEAST, share)));
+          entry,
+          points,
+          result -> isXLogarithmic ? x(result) * StrictMath.exp(shift) : x(result) + shift,
+          colour,
+          shape,
+          (int) Math.round(between(POINT_MOST, POINT_LEAST, gap > 0 ? 0.5 : share)));
     }
+  }
+
+  /** Returns the distance between arms at one value, on the axis's scale; 0 if they never meet. */
+  private double gap(List<SweepResult> drawn, boolean isLogarithmic, int arms) {
+    double[] places =
+        DoubleStream.of(values(drawn, this::x))
+            .map(x -> isLogarithmic ? StrictMath.log(x) : x)
+            .distinct()
+            .toArray();
+    if (places.length == drawn.size()) {
+      return 0;
+    }
+    double nearest =
+        IntStream.range(1, places.length)
+            .mapToDouble(i -> places[i] - places[i - 1])
+            .min()
+            .orElse(1);
+    double span = places[places.length - 1] - places[0];
+    return Math.min(nearest / 2 / arms, span > 0 ? ARM_GAP * span : 1);
   }
 
   /** Returns an empty chart with the labels and limits of an experiment's axes. */
@@ -212,13 +247,18 @@ final class SweepChart {
   }
 
   private void measured(
-      String name, List<SweepResult> points, Color colour, Marker shape, int size) {
+      String name,
+      List<SweepResult> points,
+      ToDoubleFunction<SweepResult> place,
+      Color colour,
+      Marker shape,
+      int size) {
     List<SweepResult> run =
         points.stream().filter(result -> !Double.isNaN(result.measured().mean())).toList();
     if (run.isEmpty()) {
       return;
     }
-    double[] xs = values(run, this::x);
+    double[] xs = values(run, place);
     // Without a theory line, join the points to guide the eye.
     boolean isLed = run.stream().anyMatch(result -> !Double.isNaN(result.theory()));
     Pen pen = (isLed ? Pen.fill(colour) : Pen.dotted(colour)).withPoints(shape, size);
@@ -235,12 +275,6 @@ final class SweepChart {
     return Double.isNaN(result.high()) ? result.measured().mean() : result.high();
   }
 
-  /** Returns the part of a label before the comma, which selects the colour. */
-  private static String family(String arm) {
-    int comma = arm.indexOf(',');
-    return comma < 0 ? arm : arm.substring(0, comma);
-  }
-
   /** Returns the part of a label after the comma, which selects the marker shape. */
   private static String member(String arm) {
     int comma = arm.indexOf(',');
@@ -252,7 +286,8 @@ final class SweepChart {
     if (against.isPresent()) {
       return measuredXs.get(result.point());
     }
-    int position = texts.indexOf(result.point().setting(experiment.across()));
+    int position =
+        texts.indexOf(isByArm ? result.point().arm() : result.point().setting(experiment.across()));
     return position < 0 ? result.point().number(experiment.across()) : position;
   }
 
