@@ -1,4 +1,4 @@
-"""Replaces modules, functions, classes, arrays, graphs and lists of indices among the arguments by the names of files."""
+"""Replaces modules, functions, classes, arrays, graphs and lists of indices among the arguments by file names."""
 from __future__ import annotations
 
 import functools

@@ -13,7 +13,7 @@ from . import Refusal
 
 
 class MetricsPass:
-    """One evaluation of one model. A metric is a function, or has `reset`, `update` and `compute` as in TorchMetrics."""
+    """One evaluation of one model. A metric is a function, or has `reset`, `update` and `compute`."""
 
     def __init__(self, metrics: Mapping[str, Any], device: torch.device | None) -> None:
         self.rows = 0

@@ -40,7 +40,7 @@ def thetas(run):
 
 
 def megabytes(run):
-    return run.summary["traffic"]["bytes"] / 1e6
+    return run.summary["gossip"]["bytes"] / 1e6
 
 
 def links(run):
@@ -88,7 +88,7 @@ def test_personal_heads_beat_gossip_and_training_alone():
     gossip, alone = (starling.simulate("fashion-mini", algorithm="gossip", gossip_rate=rate, **example.SETTING, **QUICK)
                      for rate in (10, 0))
     assert heads.summary["accuracy"]["mean"] > max(each.summary["accuracy"]["mean"] for each in (gossip, alone))
-    per_message = [megabytes(each) / each.summary["traffic"]["pushes"] for each in (gossip, heads)]
+    per_message = [megabytes(each) / each.summary["gossip"]["sent"] for each in (gossip, heads)]
     # The head has 650 floats. The names, the shapes and a further frame take less than 200 bytes.
     assert 2400 < 1e6 * (per_message[0] - per_message[1]) < 2600
 
@@ -96,20 +96,19 @@ def test_personal_heads_beat_gossip_and_training_alone():
 def test_peers_that_are_chosen_by_their_loss_are_of_the_own_cluster():
     pytest.importorskip("sklearn")
     example = importlib.import_module("similar_peers")
-    run = starling.simulate(**example.rotated_digits(8), algorithm=example.SimilarPeers, model="mlp:32", updates=1000,
-                            **QUICK)
-    table = pandas.read_csv(run.directory / "links.csv")
-    counts = table.iloc[:, 2]
-    assert counts[table.iloc[:, 0] % 2 == table.iloc[:, 1] % 2].sum() >= 0.8 * counts.sum()
-    assert run.metrics["own-cluster.median"].dropna().iloc[-1] > 0.8
+    rows = starling.experiment(**example.rotated_digits(8), algorithm=example.SimilarPeers, model="mlp:32",
+                               updates=1000, claim="c", refuted_by="r", engine="learners", measure=["own-cluster"],
+                               seeds=2, out="runs/peers").rows
+    assert len(rows) == 2 and rows.own_cluster.min() >= 0.8
 
 
 @pytest.mark.parametrize("name", ["CheckedGossip", "CheckedAsynchronous", "CheckedRounds"])
 def test_arrays_of_any_type_and_size_survive_a_faulty_network(name):
     run = starling.simulate("digits", model="softmax", algorithm=rule(name), learners=3, updates=30, faults__loss=0.1,
-                            faults__duplication=0.1, network__latency="exp:20ms", network__bandwidth="1G", **QUICK)
+                            faults__duplication=0.1, network__latency="exponential:0.02", network__frame=999,
+                            network__bandwidth=1e9, faults__enabled=True, **QUICK)
     assert run.metrics["intact.min"].max() == 1
-    assert 1e6 * megabytes(run) / run.summary["traffic"]["pushes"] > 10 * 4 * 650
+    assert 1e6 * megabytes(run) / run.summary["gossip"]["sent"] > 10 * 4 * 650
 
 
 @pytest.mark.parametrize("name", ["CheckedAsynchronous", "CheckedRounds"])
@@ -213,13 +212,25 @@ def test_a_learner_that_leaves_gracefully_keeps_its_personal_tensors(command):
     assert run.summary["accuracy"]["min"] > 0.6
 
 
-@pytest.mark.parametrize("algorithm", ["gossip", "swift", "push-sum", rule("CheckedAsynchronous")])
-def test_an_edge_carries_nothing_outside_its_time(algorithm):
+def test_an_edge_carries_nothing_outside_its_time():
     graphs = {0: networkx.path_graph(3), 1: networkx.empty_graph(4), 2: networkx.Graph([(2, 3)]),
               100: networkx.complete_graph(4)}
-    run = starling.simulate("digits", model="softmax", algorithm=algorithm, topology=graphs, seconds=3, update_rate=30,
-                            **QUICK)
-    assert {frozenset(each) for each in links(run)} == {frozenset(each) for each in ((0, 1), (1, 2), (2, 3))}
+    setting = dict(data="digits", model="softmax", topology=graphs, seconds=3, update_rate=100, **QUICK)
+    used = {frozenset(each) for each in links(starling.simulate(**setting))}
+    assert used == {frozenset(each) for each in ((0, 1), (1, 2), (2, 3))}
+
+    class Watching(starling.AsynchronousAlgorithm):
+        def select_peers(self, update):
+            graph = graphs[int(self.context.seconds)]
+            assert self.context.neighbours() == list(graph.adj.get(self.context.learner, []))
+            return self.context.neighbours()
+
+        def on_message(self, model, message, sender, staleness):
+            pass
+
+    # Three edges exist for a second each, in which both ends make about 100 updates.
+    for algorithm in (Watching, "push-sum"):
+        assert 480 < starling.simulate(algorithm=algorithm, **setting).summary["gossip"]["sent"] < 720
 
 
 def test_rounds_follow_a_function_and_a_sequence_of_graphs():
@@ -251,9 +262,9 @@ def test_a_data_frame_is_a_trace_of_churn():
 
 def test_an_experiment_leaves_models_figures_and_a_table():
     result = starling.experiment(
-        data=classes(300), model=two_layers, topology=networkx.cycle_graph(3), updates=40, seeds=2, keep_models=True,
+        data=classes(300), model=two_layers, topology=networkx.cycle_graph(3), updates=100, seeds=2, keep_models=True,
         arms=[{"label": "a_b & 5%", "algorithm": "dsgd"}, {"algorithm": "gossip"}], claim="c", refuted_by="r",
-        engine="learners", measure=["mean-accuracy"], out="runs/paper")
+        engine="learners", measure=["mean-accuracy"], sweep={"measuring.evaluation": "10ms"}, out="runs/paper")
     assert len(result.models) == 2 * 2 * 3
     two_layers().load_state_dict(starling.Model(result.models.path[0], trust_code=True).state_dict())
     for name in ("paper", "paper-curves-steps", "paper-curves-disagreement", "paper-curves-mean-model-accuracy"):

@@ -15,14 +15,14 @@ class SharedBody(starling.AsynchronousAlgorithm):
     def make_message(self, model: ndarray, peer: int) -> dict[str, ndarray]:
         return {name: tensor for name, tensor in self.context.named(model).items() if not name.startswith("head.")}
 
-    def on_message(self, model: ndarray, message: ndarray, sender: int, staleness: int) -> None:
+    def on_message(self, model: ndarray, message: dict[str, ndarray], sender: int, staleness: int) -> None:
         own = self.context.named(model)
         for name in message:
             own[name] += 0.5 * (message[name] - own[name])
 
 
 def network() -> nn.Module:
-    return nn.Sequential(OrderedDict(body=nn.Linear(784, 64), relu=nn.ReLU(), head=nn.Linear(64, 10)))
+    return nn.Sequential(OrderedDict(body=nn.Linear(196, 64), relu=nn.ReLU(), head=nn.Linear(64, 10)))
 
 
 SETTING = dict(model=network, split="equal-dirichlet:0.3", data__evaluation="own", seconds=30, update_rate=10, lr=0.1,

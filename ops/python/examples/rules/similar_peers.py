@@ -30,8 +30,9 @@ def rotated_digits(learners: int) -> dict[str, object]:
     images, labels = load_digits().images / 16, load_digits().target
     images[1::2] = numpy.rot90(images[1::2], 2, (1, 2))  # Odd learners have the odd rows, which are upside down.
     rows = [range(learner, len(labels), learners) for learner in range(learners)]
-    return dict(data=(images.reshape(-1, 64), labels), split=rows, data__evaluation="own")
+    return dict(data=(images.reshape(-1, 64), labels), split=rows)
 
 
 if __name__ == "__main__":
-    starling.simulate(**rotated_digits(8), algorithm=SimilarPeers, model="mlp:32", updates=1000)
+    starling.simulate(**rotated_digits(8), algorithm=SimilarPeers, model="mlp:32", updates=1000,
+                      data__evaluation="own")

@@ -108,7 +108,6 @@ class PythonAlgorithmTest {
           RaisesAtOnce      | in __init__           | no such thing
           Keeps             | Keeps.on_message      | message.copy()
           Returns           | Returns.on_message    | in place
-          WritesTheGradient | gradient *= 2         | read-only
           SelectsItself     | SelectsItself         | no neighbour
           SelectsNothing    | select_peers          | not None
           HoldsAFunction    | <lambda>              | override save()

@@ -14,6 +14,7 @@ import dev.starling.learning.settings.VersionSettings;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnPlan;
 import dev.starling.run.DataPlacement;
+import dev.starling.run.PersonalSettings;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunDescriptionBuilder;
@@ -90,6 +91,7 @@ final class SmallRuns {
         .stageNodes(List.of())
         .stageLayers(List.of())
         .privacy(PrivacySettings.OFF)
+        .personal(PersonalSettings.NONE)
         .build();
   }
 }

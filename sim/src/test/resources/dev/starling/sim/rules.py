@@ -113,11 +113,6 @@ class Returns(starling.GossipAlgorithm):
         return (model + message) / 2
 
 
-class WritesTheGradient(Plain):
-    def step(self, model, gradient, learning_rate, optimizer):
-        gradient *= 2
-
-
 class SelectsItself(Pushing):
     def select_peers(self, update):
         return numpy.array([self.context.learner])

@@ -9,9 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EdgeFileTest {
@@ -150,6 +154,87 @@ class EdgeFileTest {
         assertThat(refused).as("seed %d", seed).hasMessageContaining("graph.edges");
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "time,source,target|0.5,0,1|2,1,2|3,,|4,0,1",
+        "3|source;target;Timestamp|1;2;2|0;1;0.5|;;3|0;1;4",
+        ",time,source,target|0,0.5,0.0,1.0|1,2,1.0,2.0|2,3,,|3,4,0.0,1.0",
+        "source,target,time,until|0,1,0.5,2|1,2,2,3|0,1,4,",
+        "# source target seconds until|0 1 0.5 2|1 2 2 3|0 1 4 1e6"
+      })
+  void shouldLetAnEdgeExistFromItsTimeUntilTheNextOrItsEnd(String lines) throws IOException {
+    ChangingTopology graph = (ChangingTopology) read("edges:", 3, lines);
+
+    assertThat(
+            DoubleStream.of(0, 0.5, 1.9, 2, 3, 3.9, 4, 1000)
+                .mapToObj(seconds -> neighboursOfOne(graph.at(0, (long) (seconds * 1e9)))))
+        .containsExactly("", "0", "0", "2", "", "", "0", "0");
+    assertThat(neighboursOfOne(graph)).isEqualTo("02");
+  }
+
+  @Test
+  void shouldRepeatTheRoundsAndLetAGraphLastUntilTheNextListedRound() throws IOException {
+    ChangingTopology graph =
+        (ChangingTopology) read("edges:", 3, "round,source,target,weight|0,0,1,0.25|2,1,2,0.5");
+
+    assertThat(IntStream.range(0, 5).mapToObj(round -> neighboursOfOne(graph.at(round, 0))))
+        .containsExactly("0", "0", "2", "0", "0");
+    assertThat(Averaging.matrix(graph.rounds(), 5))
+        .isDeepEqualTo(new double[][] {{1, 0, 0}, {0, 0.5, 0.5}, {0, 0.5, 0.5}});
+    assertThat(Averaging.matrix(new InducedRounds(graph.rounds(), new int[] {1, 2}), 0))
+        .isDeepEqualTo(new double[][] {{1, 0}, {0, 1}});
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '§',
+      textBlock =
+          """
+          time,source,target|0,0,1|x,1,2            § line 3: "x" in the column time
+          time,source,target|0,0,1|,1,2             § line 3: "" in the column time
+          time,source,target|-1,0,1                 § line 2: "-1" in the column time
+          time,source,target|2026-01-01,0,1         § line 2: "2026-01-01" in the column time
+          time,source,target|1700000000,0,1         § line 2: "1700000000" in the column time
+          time,source,target|0,0,1|1,,2             § line 3: "" is not a learner number
+          time,source,target|0,0,1|1,2              § line 3: it has 2 values
+          round,source,target|0.5,0,1               § line 2: "0.5" in the column round
+          time,source,target,until|2,0,1,1          § line 2: the edge ends at 1
+          time,round,source,target|0,0,0,1          § line 1: the header has the columns
+          time,source,target|0,0,1                  § must be connected
+          """)
+  void shouldRefuseADamagedCellOfAChangingGraphWithItsLine(String lines, String message) {
+    assertThatThrownBy(() -> read("edges:", 3, lines))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining(message);
+  }
+
+  @Test
+  void shouldAnswerRandomTimedLinesWithAGraphOrTheNameOfTheFile() throws IOException {
+    String[] cells = {"0", "1", "0", "1", "2.5", "", "1e9", "x"};
+    for (int seed = 0; seed < 300; seed++) {
+      RandomStream random = RandomStream.named(seed, "timed-edges", 0);
+      StringBuilder lines =
+          new StringBuilder(seed % 2 == 0 ? "time" : "round")
+              .append(",until,source,target|0,,0,1|");
+      for (int i = 0; i < 8; i++) {
+        lines.append(cells[random.nextInt(cells.length)]).append(i % 4 == 3 ? '|' : ',');
+      }
+      try {
+        ChangingTopology graph = (ChangingTopology) read("edges:", 2, lines.toString());
+        assertThat(graph.at(0, 0).degree(0)).as("seed %d", seed).isEqualTo(1);
+      } catch (IllegalArgumentException refused) {
+        assertThat(refused).as("seed %d", seed).hasMessageContaining("graph.edges");
+      }
+    }
+  }
+
+  private static String neighboursOfOne(Topology graph) {
+    return IntStream.range(0, graph.degree(1))
+        .mapToObj(index -> Integer.toString(graph.neighbour(1, index)))
+        .collect(Collectors.joining());
   }
 
   private Topology read(String kind, int learners, String lines) throws IOException {

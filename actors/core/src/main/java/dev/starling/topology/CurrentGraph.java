@@ -19,11 +19,6 @@ public final class CurrentGraph implements Topology {
   }
 
   @Override
-  public Topology now() {
-    return now;
-  }
-
-  @Override
   public boolean changes() {
     return true;
   }

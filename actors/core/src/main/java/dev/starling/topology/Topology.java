@@ -56,11 +56,6 @@ public interface Topology {
     return false;
   }
 
-  /** Returns the graph of this moment, for a view of one that {@link #changes}; else this one. */
-  default Topology now() {
-    return this;
-  }
-
   /** Returns the graph's mixing matrices for synchronous gossip. */
   MixingRounds rounds();
 }

@@ -56,7 +56,6 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Builds the learners of a run: opens the data, partitions them, and creates each learner on the
@@ -122,15 +121,7 @@ public final class RunAssembly {
     this.from = from;
     this.screening = screening;
     ownSets = description.personal().ownSets(description, share.data(), share.partitions());
-    data =
-        share
-            .data()
-            .withHeldOut(screening.validation(), share.data().test())
-            .withNotes(
-                Stream.concat(
-                        share.data().notes().stream(),
-                        ownSets.map(OwnHeldOutSets::describe).stream())
-                    .toList());
+    data = share.data().withHeldOut(screening.validation(), share.data().test());
     curvePart = data.validation().sample(MAX_CURVE_SAMPLES);
     selectionPart =
         description.validatesBySteps()

@@ -251,6 +251,7 @@ class ResolverTest {
         .containsExactlyInAnyOrder(
             Keys.CHECKPOINT_DIR,
             Keys.HEADER,
+            Keys.EVALUATION_SETS,
             Keys.SHARDED,
             Keys.DATA_SEED,
             Keys.LANES,

@@ -48,8 +48,7 @@ class RunConfigErrorTest {
             + " 0s",
         "measuring.grid = soon § measuring.grid = soon: must be a time with its unit, such as 20ms",
         "measuring.grid = 0s § measuring.grid must lie in [0.001, 3600], was 0",
-        "run.until = 0.85 § run.until = 0.85: must be accuracy:SHARE with a share in (0, 1], such"
-            + " as accuracy:0.85",
+        "run.until = 0.85 § run.until = 0.85: must be SCORE:VALUE, such as accuracy:0.85 or loss:0.3",
         "run.until = \"accuracy:85\" § run.until = accuracy:85: must be accuracy:SHARE with a share"
             + " in (0, 1], such as accuracy:0.85",
         "faults.loss = 0.3 § faults.loss = 0.3: loses pushes on purpose, for tests and experiments"

@@ -235,6 +235,7 @@ class RunConfigTest {
               mean-updates = 2000
               seconds = 0
               until = ""
+              monitor = "loss"
               patience = 0
               keep-best = "off"
               model = "mlp:64"
@@ -245,6 +246,7 @@ class RunConfigTest {
               from = ""
               topology = "complete"
               init = "common"
+              personal = ""
             }
 
             data {

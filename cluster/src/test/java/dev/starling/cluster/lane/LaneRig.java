@@ -36,6 +36,7 @@ import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnPlan;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.InputLogs;
+import dev.starling.run.PersonalSettings;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -312,6 +313,7 @@ public final class LaneRig implements AutoCloseable {
         .stageNodes(List.of())
         .stageLayers(List.of())
         .privacy(PrivacySettings.OFF)
+        .personal(PersonalSettings.NONE)
         .build();
   }
 

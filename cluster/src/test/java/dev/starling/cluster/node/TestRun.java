@@ -24,6 +24,7 @@ import dev.starling.measure.RunProgress;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnPlan;
 import dev.starling.run.DataPlacement;
+import dev.starling.run.PersonalSettings;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunDescriptionBuilder;
@@ -160,6 +161,7 @@ public final class TestRun {
         .stageNodes(List.of())
         .stageLayers(List.of())
         .privacy(PrivacySettings.OFF)
+        .personal(PersonalSettings.NONE)
         .build();
   }
 

@@ -62,6 +62,6 @@ class MeanCurveTest {
   }
 
   private static Sample sample(double seconds, double score) {
-    return new Sample(seconds, seconds, 0, Map.of(LearnerFigure.WORST_ACCURACY.key(), score));
+    return new Sample(seconds, seconds, 0, Map.of(METRIC.key(), score));
   }
 }

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  */
 abstract class NeighbourMixing extends AsyncAlgorithm {
   final PeerVectors newest = peerVectors();
-  private MixingRow row;
+  private final MixingRow row;
   private final Optional<RobustRule> rule;
 
   NeighbourMixing(AlgorithmSetup setup) {
@@ -50,9 +50,6 @@ abstract class NeighbourMixing extends AsyncAlgorithm {
 
   /** Sets θ ← w_ii·θ + Σ_j w_ij·x̂_j, or applies the robust aggregation rule if there is one. */
   final void mixInto(ParameterVector theta) {
-    if (topology().changes()) {
-      row = topology().now().rounds().row(self(), 0);
-    }
     int[] present = IntStream.range(0, row.degree()).filter(this::isPresent).toArray();
     double[] weights = Arrays.stream(present).mapToDouble(row::weight).toArray();
     List<ParameterVector> models = Arrays.stream(present).mapToObj(this::model).toList();

@@ -1,6 +1,5 @@
 package dev.starling.data.partition;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
 import dev.starling.data.Clients;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSplit;
@@ -12,14 +11,12 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadFeature;
-import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -35,12 +32,7 @@ public record PartitionsFile(Path path) {
 
   /** A learner's rows; the held-out ones are null unless they are listed. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  record Entry(int[] train, int[] validation, int[] test) {
-    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-    static Entry of(int[] train) {
-      return new Entry(train, null, null);
-    }
-  }
+  record Entry(int[] train, int[] validation, int[] test) {}
 
   /** Returns the file that a split names; empty for any other split. */
   public static Optional<PartitionsFile> of(String split) {
@@ -133,13 +125,17 @@ public record PartitionsFile(Path path) {
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
-    try (JsonParser parser = mapper.createParser(json)) {
-      if (parser.nextToken() != JsonToken.START_OBJECT) {
-        return mapper.readValue(json, new TypeReference<>() {});
-      }
-    }
-    Map<String, Entry> byClient = mapper.readValue(json, new TypeReference<>() {});
-    return Clients.inOrder(byClient.keySet()).stream().map(byClient::get).toList();
+    JsonNode all = mapper.readTree(json);
+    Stream<JsonNode> entries =
+        all.isObject()
+            ? Clients.inOrder(all.propertyNames()).stream().map(all::get)
+            : all.valueStream();
+    return entries
+        .map(each ->
+            each.isObject()
+                ? mapper.treeToValue(each, Entry.class)
+                : new Entry(mapper.treeToValue(each, int[].class), null, null))
+        .toList();
   }
 
   private List<Entry> read() {
@@ -147,9 +143,7 @@ public record PartitionsFile(Path path) {
         " must be JSON with a list of row numbers per learner, such as [[0, 2], [1, 3]] or {\"0\": [0, 2], \"1\": [1, 3]}; a list may also be {\"train\": [0, 2], \"validation\": [0], \"test\": [1]}";
     try (InputStream in = DataFile.open(path)) {
       List<Entry> rows = parse(in.readAllBytes());
-      if (rows == null
-          || rows.isEmpty()
-          || rows.stream().anyMatch(entry -> entry == null || entry.train == null)) {
+      if (rows.isEmpty() || rows.stream().anyMatch(entry -> entry.train == null)) {
         throw new DataException(path + expected);
       }
       return rows;

@@ -38,7 +38,7 @@ public final class Chart {
   private static final int TITLE_DROP = 40;
   private static final int LABEL_GAP = 10;
   private static final int TALL_HEIGHT = 540;
-  private static final int COLUMN_HEIGHT = 320;
+  private static final int COLUMN_HEIGHT = 300;
 
   private final XYChart canvas =
       new XYChart(Plot.WIDTH, Plot.HEIGHT) {
@@ -228,15 +228,22 @@ public final class Chart {
 
   /** A paper has the title in its caption. */
   private void paintForPaper(Graphics2D graphics, int width, int height) {
-    canvas.getStyler().setChartTitleVisible(false);
+    String title = title();
+    canvas.setTitle("");
+    String label =
+        y.title()
+            .replaceFirst("(?:final )?(.*), (mean|worst) (?:over the learners|learner)", "$2 $1");
+    canvas.setYAxisTitle(label);
     // Shrinks a long title of the y axis until it fits.
-    double room = (height - FOOT) / new PlotText(y.title()).width();
+    double room = (height - FOOT - 2.0 * LABEL_DROP) / new PlotText(label).width();
     canvas
         .getStyler()
         .setAxisTitleFont(
             PlotText.TEXT.deriveFont((float) Math.min(1, room) * PlotText.TEXT.getSize2D()));
     paint(graphics, width, height);
-    canvas.getStyler().setAxisTitleFont(PlotText.TEXT).setChartTitleVisible(true);
+    canvas.getStyler().setAxisTitleFont(PlotText.TEXT);
+    canvas.setYAxisTitle(y.title());
+    canvas.setTitle(title);
   }
 
   private void paint(Graphics2D graphics, int width, int height) {

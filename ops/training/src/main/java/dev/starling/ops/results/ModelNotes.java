@@ -37,6 +37,11 @@ final class ModelNotes {
   ModelNotes(RunAssembly assembly) {
     run = assembly.description();
     ofScores = new ArrayList<>(assembly.screening().warnings());
+    assembly
+        .ownSets()
+        .ifPresent(sets ->
+            ofScores.add(
+                sets.describe() + "; the scores of model.npy alone are on the whole test set"));
     if (assembly.data().train().dataset() != null) {
       ofData = assembly.data().notes();
     } else if (!isTable(assembly.data())) {

@@ -148,7 +148,8 @@ final class SweepChart {
       Marker shape = SHAPES[members.indexOf(member(arm)) % SHAPES.length];
       List<SweepResult> points =
           drawn.stream().filter(result -> names.get(result.point()).equals(arm)).toList();
-      String entry = notes.legend(arm, ofArm);
+      String named = notes.legend(arm, ofArm);
+      String entry = isByArm && named.equals(arm) ? "" : named;
       theory(points, Pen.line(colour, between(LINE_MOST, LINE_LEAST, share)));
       measured(
           entry,

@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -143,12 +144,17 @@ class ExperimentRunTest {
     Path stored = Files.createDirectory(directory.resolve("stored"));
     // As commit 2459f93 wrote them, whose last figure was megabytes.
     String text = Files.readString(directory.resolve("whole").resolve("rows.csv"));
-    List<String> lines = text.lines().map(line -> line.replaceFirst("(,[^,]*){27}$", "")).toList();
+    int columns = List.of(text.split(",", -1)).indexOf("megabytes_theory") + 1;
+    List<String> lines =
+        text.lines()
+            .map(line -> String.join(",", List.of(line.split(",", -1)).subList(0, columns)))
+            .toList();
     assertThat(lines.get(0)).endsWith(",megabytes_theory");
     Files.writeString(stored.resolve("rows.csv"), String.join("\n", lines) + "\n");
     run(experiment, stored, 1);
-    assertThat(stored.resolve("rows.csv"))
-        .hasContent(text.replace(Versions.starling(), "0.2 or earlier"));
+    List<String> migrated = Files.readAllLines(stored.resolve("rows.csv"));
+    assertThat(migrated).hasSize(2).startsWith(text.lines().findFirst().orElseThrow());
+    assertThat(migrated.get(1)).matches(Pattern.quote(lines.get(1)) + ",+0.2 or earlier,*");
   }
 
   @Test
@@ -206,7 +212,7 @@ class ExperimentRunTest {
 
     List<String> table = run(experiment, directory, 1);
 
-    assertThat(table.get(1)).containsPattern("2 of 3 +– +–$");
+    assertThat(table.get(1)).endsWith("2 of 3");
     assertThat(Files.readString(directory.resolve("report.html")))
         .contains(">2 of 3<", "a mean needs a value from every seed");
     assertThat(Files.readString(directory.resolve("results.md")))
@@ -216,7 +222,8 @@ class ExperimentRunTest {
   @Test
   void shouldExplainAnExperimentWithoutAPrediction() throws Exception {
     List<String> table = run(rounds("dsgd"), directory, 1);
-    assertThat(table.get(0)).endsWith("95 % interval");
+    // One seed gives no interval, and the table has no empty column.
+    assertThat(table.get(0)).endsWith("measured");
     assertThat(String.join("\n", table))
         .contains("no analytical prediction", "The claim would be refuted by: r")
         .doesNotContain("NO THEORY");
