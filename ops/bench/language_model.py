@@ -1,6 +1,6 @@
 """Compares the perplexity of eight learners with that of one PyTorch loop that has their total batch.
 
-    python ops/bench/language_model.py [--steps 1000] [--rates 0.003 0.006 0.012] [METHOD...]
+    python ops/bench/language_model.py [--steps 1000] [--rates 0.006 0.012 0.024] [METHOD...]
 
 The model and the optimizer are those of examples/gpt2_authors.py, and the text is the source of Python's standard
 library. All methods train on equally many tokens. Each gets the rate with its best validation perplexity.
@@ -19,8 +19,9 @@ from torch import Tensor
 import starling
 
 EXAMPLE = runpy.run_path(str(Path(__file__).parents[1] / "python" / "examples" / "gpt2_authors.py"))
-LEARNERS, BATCH, HELD_OUT = 8, 4, 512
-METHODS: dict[str, dict[str, Any]] = {"loop": {}, "default": {}, "diloco": {"algorithm": "diloco"}}
+LEARNERS, BATCH, HELD_OUT = 8, 8, 512
+METHODS: dict[str, dict[str, Any]] = {"loop": {}, "default": {}, "diloco": {"algorithm": "diloco"},
+                                      "primal-gossip": {"algorithm": "primal-gossip"}}
 
 
 def read() -> list[Tensor]:
@@ -71,7 +72,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("methods", nargs="*", metavar="METHOD", help=f"of {', '.join(METHODS)} (default: all)")
     parser.add_argument("--steps", type=int, default=1000, help="of each learner (default: %(default)s)")
-    parser.add_argument("--rates", type=float, nargs="+", default=[0.003, 0.006, 0.012], help="default: %(default)s")
+    parser.add_argument("--rates", type=float, nargs="+", default=[0.006, 0.012, 0.024], help="default: %(default)s")
     parser.add_argument("--seed", type=int, default=1, help="default: %(default)s")
     given = parser.parse_args()
     if unknown := set(given.methods) - set(METHODS):

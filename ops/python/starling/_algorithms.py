@@ -187,7 +187,7 @@ class GossipAlgorithm(Algorithm):
     """
 
     @abstractmethod
-    def on_message(self, model: ndarray, message: ndarray, sender: int, age: float) -> None:
+    def on_message(self, model: ndarray, message: Any, sender: int, age: float) -> None:
         """Mixes a message into the model. `age` is the context's `message_age`."""
 
     def write_message(self, model: ndarray, message: ndarray, peer: int) -> None:
@@ -209,7 +209,7 @@ class AsynchronousAlgorithm(Algorithm):
         """Returns the neighbours that get a message after an update."""
 
     @abstractmethod
-    def on_message(self, model: ndarray, message: ndarray, sender: int, staleness: int) -> None:
+    def on_message(self, model: ndarray, message: Any, sender: int, staleness: int) -> None:
         """Mixes a message into the model. `staleness` counts the sender's later updates that are known here."""
 
     def write_message(self, model: ndarray, message: ndarray, peer: int) -> None:

@@ -35,6 +35,7 @@ class Objects:
 
     Attributes:
         arguments: those of the call, with names of files or DataFrames in place of the objects.
+        implied: further arguments that follow from the objects, unless a file sets their keys.
         has_model: whether the arguments name a PyTorch model.
         classes: the labels of Python data, in the order of the model's outputs; else empty.
         label_coding: how the labels of Python data were read, as far as later calls cannot tell.
@@ -62,8 +63,8 @@ class Objects:
         self._limits = [max(map(_number, _values_of(key, given)), default=0) for key in ("run.updates", "run.seconds")]
         self._graph_sizes: set[int] = set()
         self.arguments = self._replaced(self._with_data(given), "")
-        if len(self._graph_sizes) == 1 and not list(_values_of("run.learners", given)):
-            self.arguments["learners"] = min(self._graph_sizes)
+        is_open = len(self._graph_sizes) == 1 and not list(_values_of("run.learners", given))
+        self.implied = {"learners": min(self._graph_sizes)} if is_open else {}
         if self._collate_fn is not None and not self._train_sets:
             raise TypeError("'collate_fn' needs a Dataset as 'data', and a PyTorch model")
 

@@ -1,6 +1,7 @@
 """Reads what `train`, `simulate` and `experiment` have written, and applies a saved model."""
 from __future__ import annotations
 
+import io
 import json
 import os
 import re
@@ -226,7 +227,7 @@ class Experiment(_Results):
 
     @cached_property
     def models(self) -> DataFrame:
-        """The models of `keep_models=True`: a row per run and learner, with the run's keys, `learner` and `path`.
+        """The models of `keep_models=True`: a row per run and learner, with its keys, `seed`, `learner` and `path`.
 
         `starling.Model(path, trust_code=True)` opens one.
         """
@@ -234,7 +235,9 @@ class Experiment(_Results):
                  "learner": int(file.stem), "path": file}
                 for keys in sorted(self._file("runs").glob("*/keys.json"))
                 for file in sorted(keys.parent.glob("models/*.npy"), key=lambda each: int(each.stem))]
-        return require("pandas", "models").DataFrame(rows)
+        table = require("pandas", "models").DataFrame(rows).rename(columns={"run_seed": "seed"})
+        # As text and back, the columns get the types that they have in `rows`.
+        return require("pandas", "models").read_csv(io.StringIO(table.to_csv(index=False)))
 
     @cached_property
     def curves(self) -> DataFrame:

@@ -94,7 +94,8 @@ def experiment(source: str | os.PathLike[str] | None = None, *, data: Any = None
 
     Args:
         source: the name of a bundled experiment, or an experiment file. Without one, the keys among `options` are the
-            whole experiment, and are saved as a file in the directory `out`, which is then required.
+            whole experiment, and are saved as a file in the directory `out`. That, `claim` and `refuted_by` are then
+            required, and `data` or `model` selects `engine="learners"`.
         data: as in `starling.train`, for the key `data.source` of the sweep. So are `test`, `validation`, `task`,
             `split`, `model` with its options, `algorithm`, `topology`, `personal`, `learners`, `updates` and `seconds`
             among `options`. The dict that a `callback` gets also has the run's keys under `settings`.
@@ -108,12 +109,16 @@ def experiment(source: str | os.PathLike[str] | None = None, *, data: Any = None
         path_argument("source", source)
     elif options.get("out") is None:
         raise TypeError("experiment needs the name or file of an experiment, or else its keys and the directory 'out'")
+    if source is None and (data is not None or "model" in options):
+        options.setdefault("engine", "learners")
+    engine = options.get("engine")
     if isinstance(options.get("arms"), (list, tuple)):
-        options["arms"] = [_arm(arm) if isinstance(arm, Mapping) else arm for arm in options["arms"]]
+        options["arms"] = [_arm(arm, engine) if isinstance(arm, Mapping) else arm for arm in options["arms"]]
     folder, callback = _data_folder(options), _callback(options)
-    options = Objects({"data": data, **options}, folder).arguments
+    objects = Objects({"data": data, **options}, folder)
+    options = {**objects.arguments, **(objects.implied if source is None else {})}
     given = {name: options.pop(name) for name in list(options) if name in EXPERIMENT_OPTIONS}
-    keys = {f"sweep.{_key(name, value)}" if name in KEYS else name: value
+    keys = {f"sweep.{_key(name, value, engine)}" if name in KEYS else name: value
             for name, value in sorted(plain(options, folder).items(), key=lambda entry: entry[0] in KEYS)}
     if source is None:
         source, keys = _write_experiment(keys, Path(given["out"])), {}
@@ -121,17 +126,19 @@ def experiment(source: str | os.PathLike[str] | None = None, *, data: Any = None
     return Experiment(run_command("experiment", words, on_evaluation=callback))
 
 
-def _arm(arm: Mapping[str, Any]) -> dict[str, Any]:
+def _arm(arm: Mapping[str, Any], engine: Any) -> dict[str, Any]:
     """Spells out the keys of options such as `algorithm`, after which an arm without a label is named."""
-    keys = {_key(name, value): value for name, value in arm.items()}
+    keys = {_key(name, value, engine): value for name, value in arm.items()}
     named = [value if isinstance(value, str) else name_of(value) for name, value in arm.items()
-             if (callable(value) and _key(name, value) in KEYS.values())
+             if (callable(value) and _key(name, value, engine) in KEYS.values())
              or (isinstance(value, str) and name in ("algorithm", "model"))]
     return {"label": " ".join(named), **keys} if named else keys
 
 
-def _key(name: str, value: Any) -> str:
+def _key(name: str, value: Any, engine: Any) -> str:
     """Returns the key of an option. A dict under the name of a section holds that section's keys."""
+    if engine != "learners" and name in ("topology", "learners", "updates", "seconds"):
+        return name  # The other engines have keys of these names.
     return name if isinstance(value, Mapping) and name in ("algorithm", "data") else KEYS.get(name, name)
 
 
@@ -149,7 +156,8 @@ def _run(command: str, options: dict[str, Any]) -> Run:
         else:
             save_labels(objects.arguments.get("data"), directory)
 
-    directory = run_command(command, arguments(objects.arguments, folder, untimed(saved)), on_results, callback)
+    words = arguments({**objects.arguments, **objects.implied}, folder, untimed(saved))
+    directory = run_command(command, words, on_results, callback)
     return Run(directory, trust_code=objects.has_model or bool(options.get("trust_code") or options.get("detach")))
 
 

@@ -253,6 +253,23 @@ def test_rounds_follow_a_function_and_a_sequence_of_graphs():
         starling.simulate(algorithm="dsgd", topology={0: matching(0), 1: matching(1)}, **setting)
 
 
+def test_the_staleness_engine_keeps_its_own_keys():
+    rows = starling.experiment(claim="c", refuted_by="r", sweep={"learners": [4]}, seeds=1, measure=["mean"],
+                               arms=[{"label": each, "topology": each} for each in ("ring", "complete")], out="s").rows
+    assert rows.topology.tolist() == ["ring", "complete"]
+
+
+def test_a_metric_of_a_rule_may_be_called_loss():
+    class Recording(starling.GossipAlgorithm):
+        loss = starling.Metric("its own")
+
+        def on_message(self, model, message, sender, age):
+            self.context.record(self.loss, 42)
+
+    run = starling.simulate("digits", model="softmax", algorithm=Recording, learners=2, updates=50, **QUICK)
+    assert run.metrics["loss.median"].iloc[-1] == 42
+
+
 def test_a_data_frame_is_a_trace_of_churn():
     trace = pandas.DataFrame({"seconds": [1.0], "learner": [2], "event": ["leave"]})
     run = starling.simulate("digits", model="softmax", learners=3, seconds=2, update_rate=20, churn__trace=trace,
@@ -264,9 +281,12 @@ def test_an_experiment_leaves_models_figures_and_a_table():
     result = starling.experiment(
         data=classes(300), model=two_layers, topology=networkx.cycle_graph(3), updates=100, seeds=2, keep_models=True,
         arms=[{"label": "a_b & 5%", "algorithm": "dsgd"}, {"algorithm": "gossip"}], claim="c", refuted_by="r",
-        engine="learners", measure=["mean-accuracy"], sweep={"measuring.evaluation": "10ms"}, out="runs/paper")
+        measure=["mean-accuracy"], sweep={"measuring.evaluation": "10ms"}, out="runs/paper")
     assert len(result.models) == 2 * 2 * 3
     two_layers().load_state_dict(starling.Model(result.models.path[0], trust_code=True).state_dict())
+    kept = result.models.query("seed == 2 and algorithm_name == 'gossip'").path
+    accuracies = [100 * starling.Model(path, trust_code=True).evaluate()["accuracy"] for path in kept]
+    assert np.mean(accuracies) == pytest.approx(result.rows.query("seed == 2 and arm == 'gossip'").mean_accuracy.item())
     for name in ("paper", "paper-curves-steps", "paper-curves-disagreement", "paper-curves-mean-model-accuracy"):
         assert (result.directory / f"{name}.pdf").read_bytes().startswith(b"%PDF")
     row = r"a\\_b \\& 5\\% & \$\d+\.\d \\pm \d+\.\d\$ \\\\"

@@ -18,13 +18,22 @@ record EdgeLine(String text, List<String> words, boolean hasAttribute) {
   private static final Pattern WEIGHT = Pattern.compile("['\"]weight['\"]\\s*:\\s*([^,}\\s]+)");
   private static final Pattern BETWEEN = Pattern.compile("[\\s,;\"']+");
 
+  private static final Pattern QUOTED_DECIMAL = Pattern.compile("\"(\\d+),(\\d+)\"");
+  private static final Pattern DECIMAL_CELL = Pattern.compile("(?<=^|[;\\t])(\\d+),(\\d+)(?=[;\\t]|\\s*$)");
+
+  /** A spreadsheet writes a decimal comma in quotes, or between semicolons or tabs. */
+  private static String withDecimalPoints(String line) {
+    String unquoted = QUOTED_DECIMAL.matcher(line).replaceAll("$1.$2");
+    return unquoted.split("[;\t]", -1).length < 3 ? unquoted : DECIMAL_CELL.matcher(unquoted).replaceAll("$1.$2");
+  }
+
   static EdgeLine of(String line) {
-    Matcher parts = LINE.matcher(line.strip().startsWith("%") ? "" : line);
+    Matcher parts = LINE.matcher(line.strip().startsWith("%") ? "" : withDecimalPoints(line));
     Check.argument(parts.matches(), "an edge is a line of text");
     Matcher weight = WEIGHT.matcher(parts.group(2) == null ? "" : parts.group(2));
     Stream<String> attribute = weight.find() ? Stream.of(weight.group(1)) : Stream.of();
     return new EdgeLine(
-        parts.group(1).strip(),
+        parts.group(1).replaceAll("^ +| +$", ""),
         Stream.concat(BETWEEN.splitAsStream(parts.group(1)), attribute)
             .filter(word -> !word.isEmpty())
             .toList(),

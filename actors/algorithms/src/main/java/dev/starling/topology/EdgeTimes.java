@@ -17,8 +17,8 @@ import org.apache.commons.lang3.math.NumberUtils;
 final class EdgeTimes {
   private static final long OPEN = -1;
 
-  /** 30 days. A first edge that is later has the time of a calendar. */
-  private static final double LATEST_FIRST_SECONDS = 30 * 86_400;
+  /** A first line that is later has a date, such as a spreadsheet's number of days. */
+  private static final double LATEST_FIRST_SECONDS = 3_600;
 
   /** Three years, which nanoseconds and the rounds of a period both hold. */
   private static final double LARGEST = 1e8;
@@ -58,7 +58,7 @@ final class EdgeTimes {
     Check.argument(
         value >= 0 && value <= LARGEST && (areSeconds || value == Math.rint(value)),
         areSeconds
-            ? "\"%s\" in the column time is no number of seconds since the start of the run; for a graph that does not change, remove the column"
+            ? "\"%s\" in the column time is no number of seconds since the start of the run, such as 2.5; convert it, or for a graph that does not change, remove the column"
             : "\"%s\" in the column round is no whole number from 0 to 100,000,000",
         cell);
     return Math.round(areSeconds ? value * 1e9 : value);
@@ -71,7 +71,7 @@ final class EdgeTimes {
       EdgeList edges, AdjacencyTopology union, Function<EdgeList, AdjacencyTopology> graphOf) {
     Check.argument(
         !areSeconds || listed.isEmpty() || listed.first() / 1e9 <= LATEST_FIRST_SECONDS,
-        "the column time begins after more than 30 days, but counts the seconds since the start of the run: subtract its first value");
+        "the column time begins after more than an hour, but counts the seconds since the start of the run: subtract its first value, or begin with a line that has only the time 0");
     long[] starts =
         LongStream.concat(
                 LongStream.of(0),

@@ -162,6 +162,9 @@ class EdgeFileTest {
         "time,source,target|0.5,0,1|2,1,2|3,,|4,0,1",
         "3|source;target;Timestamp|1;2;2|0;1;0.5|;;3|0;1;4",
         ",time,source,target|0,0.5,0.0,1.0|1,2,1.0,2.0|2,3,,|3,4,0.0,1.0",
+        "Time;Source;Target|0,5;0;1|2;1;2|3,0;;|4;0;1",
+        "source\ttarget\ttime|0\t1\t0,5|1\t2\t2|\t\t3|0\t1\t4",
+        "time,source,target|\"0,5\",0,1|2,1,2|3,,|4,0,1",
         "source,target,time,until|0,1,0.5,2|1,2,2,3|0,1,4,",
         "# source target seconds until|0 1 0.5 2|1 2 2 3|0 1 4 1e6"
       })
@@ -198,6 +201,8 @@ class EdgeFileTest {
           time,source,target|-1,0,1                 § line 2: "-1" in the column time
           time,source,target|2026-01-01,0,1         § line 2: "2026-01-01" in the column time
           time,source,target|1700000000,0,1         § line 2: "1700000000" in the column time
+          time,source,target|46032.25,0,1|46033,1,2 § begins after more than an hour
+          time;source;target;weight|2,5;0;1;        § line 2: "" is no weight
           time,source,target|0,0,1|1,,2             § line 3: "" is not a learner number
           time,source,target|0,0,1|1,2              § line 3: it has 2 values
           round,source,target|0.5,0,1               § line 2: "0.5" in the column round

@@ -1,5 +1,6 @@
 package dev.starling.privacy;
 
+import dev.starling.params.NamedTensor;
 import dev.starling.data.DataSet;
 import dev.starling.learning.LocalTask;
 import dev.starling.model.ClippedGradientSum;
@@ -63,6 +64,11 @@ public final class DpSgdTask implements LocalTask {
   @Override
   public List<LayerRange> layers() {
     return plain.layers();
+  }
+
+  @Override
+  public List<NamedTensor> namedTensors() {
+    return plain.namedTensors();
   }
 
   @Override

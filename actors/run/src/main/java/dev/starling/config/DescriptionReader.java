@@ -145,6 +145,12 @@ final class DescriptionReader {
           algorithm.spec().name()
               + " takes its own steps, so it cannot use the model's optimizer: remove the option optimizer, or choose another algorithm");
     }
+    for (Criterion metric : TorchSpec.metricsOf(run.model())) {
+      if (algorithm.spec().metrics().stream().anyMatch(own -> own.name().equals(metric.name()))) {
+        throw settings.refused(
+            AlgorithmKeys.NAME, "has a metric %s, and so has the model: rename one".formatted(metric.name()));
+      }
+    }
     if (run.gossip().isByUpdates() || algorithm.values().isCustom()) {
       settings.checked(
           AlgorithmKeys.NAME, () -> algorithm.spec().requireFits(topology, algorithm.values()));

@@ -1,5 +1,6 @@
 package dev.starling.config;
 
+import dev.starling.model.TorchSpec;
 import static dev.starling.keys.Keys.ALGORITHM;
 import static dev.starling.keys.Keys.BATCH;
 import static dev.starling.keys.Keys.CAPACITY;
@@ -207,6 +208,13 @@ final class RunRules {
       return Choice.of(
               plain, "selected by run.learners: a single learner has no peers to average with")
           .announced();
+    }
+    if (in.is(SPLIT, "iid")
+        && TorchSpec.namesOptimizer(in.get(MODEL))
+        && !in.statesSettingOf(AlgorithmSettings.PRIMAL_GOSSIP)
+        && !in.statesSettingOf(AlgorithmSettings.ANCHORED_GOSSIP)) {
+      // The other two take gradients at a trailing average, which a recipe for one loop does not suit.
+      return Choice.of(plain, "applies the model's own optimizer as it is, on IID partitions");
     }
     if (PrimalRules.applies(in)) {
       return Choice.of(

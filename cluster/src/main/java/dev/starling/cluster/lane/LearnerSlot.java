@@ -255,18 +255,18 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
    */
   void markAbsent(boolean isGraceful, long nowNs) {
     if (isGraceful && learner.hasOwnState() && isSaveable()) {
-      deliver(() -> keepState(nowNs));
+      deliver(this::keepState);
     }
     isAbsent = true;
     hasAllSteps = false;
     closeLearner(nowNs);
   }
 
-  private void keepState(long nowNs) {
-    CheckpointImage image = new CheckpointImage().begin(0, learner.id(), 0, 0, updates());
-    learner.save(image, nowNs);
+  private void keepState() {
+    // The checkpoint serves if the learner moves or the run is resumed before the return.
+    run.checkpoints().saveLast(this);
     try {
-      beginning.changeTo(StartingState.of(Checkpoint.of(image.finish())::state));
+      beginning.changeTo(StartingState.of(Checkpoint.of(run.checkpoints().imageOf(this))::state));
     } catch (DamagedCheckpointException impossible) {
       throw new IllegalStateException(impossible);
     }

@@ -31,8 +31,9 @@ record SynchronousAveraging(RunDescription run) {
   /** Returns the total bytes that ring all-reduce would send, over all learners. */
   double bytes() {
     int parameters;
-    try (Workspace workspace = RunAssembly.open(run).newWorkspace()) {
-      parameters = workspace.parameters();
+    RunAssembly assembly = RunAssembly.open(run);
+    try (Workspace workspace = assembly.newWorkspace()) {
+      parameters = assembly.sentParameters(workspace);
     }
     double rounds = Math.floorDiv(batches(), batchesPerRound());
     return rounds * 2 * (run.learners() - 1.0) * parameters * Float.BYTES;

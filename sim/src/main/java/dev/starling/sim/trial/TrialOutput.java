@@ -1,5 +1,6 @@
 package dev.starling.sim.trial;
 
+import dev.starling.config.RunConfig;
 import dev.starling.learning.Learner;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunAssembly;
@@ -21,7 +22,7 @@ public interface TrialOutput {
   }
 
   /** Returns the consumer of the stopped learners of one run in virtual time, unless it tunes. */
-  default Consumer<Learner> modelsOf(TrialPlan plan, RunAssembly assembly) {
+  default Consumer<Learner> modelsOf(TrialPlan plan, RunConfig config, RunAssembly assembly) {
     return _ -> {};
   }
 }

@@ -218,7 +218,7 @@ public final class VirtualTrials implements TrialHost {
             plan,
             decay,
             output.rowsOf(plan, run.seed()),
-            keepsModels ? output.modelsOf(plan, assembly) : _ -> {})) {
+            keepsModels ? output.modelsOf(plan, config, assembly) : _ -> {})) {
       VirtualOutcome outcome = VirtualRun.run(assembly, options, observer);
       double worst =
           outcome.learners().stream()

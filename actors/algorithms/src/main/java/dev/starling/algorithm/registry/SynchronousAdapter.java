@@ -16,6 +16,7 @@ final class SynchronousAdapter extends RoundAlgorithm {
   private final LearnerContext context;
   private final SynchronousAlgorithm delegate;
   private final int period;
+  private boolean isRestored;
   private final List<RoundMixing> withNeighbours = mixingAmong(RoundMixing.Among.NEIGHBOURS);
   private final List<RoundMixing> withAll = mixingAmong(RoundMixing.Among.EVERYBODY);
 
@@ -87,7 +88,9 @@ final class SynchronousAdapter extends RoundAlgorithm {
 
   @Override
   public void restart(boolean isFirst) {
-    if (!isFirst) {
+    // A resumed run begins with the first epoch too.
+    if (!isFirst || isRestored) {
+      isRestored = false;
       delegate.onMembershipChange();
     }
   }
@@ -106,7 +109,7 @@ final class SynchronousAdapter extends RoundAlgorithm {
 
   @Override
   protected void checkpoint(StateFields state) {
-    state.part(delegate::save, delegate::restore);
+    state.part(delegate::save, in -> { delegate.restore(in); isRestored = true; });
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.starling.data.partition;
 
+import java.util.function.IntPredicate;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import java.util.Arrays;
@@ -27,16 +28,20 @@ public final class OwnHeldOutSets {
     this.test = test;
   }
 
-  /** Returns empty if nothing tells whose a row is. */
+  /**
+   * Returns empty if nothing tells whose a row is.
+   *
+   * @param mayValidate accepts the validation rows that the screening has kept
+   */
   public static Optional<OwnHeldOutSets> of(
-      DataSplit data, Partitions partitions, Optional<PartitionsFile> file) {
+      DataSplit data, Partitions partitions, Optional<PartitionsFile> file, IntPredicate mayValidate) {
     if (data.train().classes() == 0 && file.isEmpty() && partitions.clientNames().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
         new OwnHeldOutSets(
-            divide(data.validation(), partitions, given(data, partitions, file, false)),
-            divide(data.test(), partitions, given(data, partitions, file, true))));
+            divide(data.validation(), partitions, given(data, partitions, file, false), mayValidate),
+            divide(data.test(), partitions, given(data, partitions, file, true), _ -> true)));
   }
 
   public DataSet validation(int learner) {
@@ -70,11 +75,12 @@ public final class OwnHeldOutSets {
         .toArray(int[][]::new);
   }
 
-  private static Division divide(DataSet set, Partitions partitions, int[][] rows) {
+  private static Division divide(DataSet set, Partitions partitions, int[][] rows, IntPredicate isUsable) {
+    Arrays.setAll(rows, learner -> Arrays.stream(rows[learner]).filter(isUsable).toArray());
     int[][] ofClass = new int[set.classes()][];
     Arrays.setAll(
         ofClass,
-        label -> IntStream.range(0, set.size()).filter(row -> set.target(row) == label).toArray());
+        label -> IntStream.range(0, set.size()).filter(row -> set.target(row) == label).filter(isUsable).toArray());
     double[] totals = new double[set.classes()];
     for (int learner = 0; learner < rows.length; learner++) {
       int[] counts = partitions.classCounts(learner);
@@ -88,7 +94,7 @@ public final class OwnHeldOutSets {
       }
       Arrays.setAll(before, label -> before[label] + counts[label]);
     }
-    return new Division(set, rows);
+    return new Division(set, rows, IntStream.range(0, set.size()).filter(isUsable).toArray());
   }
 
   /**
@@ -118,27 +124,27 @@ public final class OwnHeldOutSets {
             .orElse(rows);
   }
 
-  /** A learner without rows has the whole set. */
+  /** A learner without rows has all that are usable. */
   private static final class Division {
     private final DataSet set;
+    private final DataSet whole;
     private final int[][] rows;
     private final Map<Integer, DataSet> copies = new ConcurrentHashMap<>();
 
-    Division(DataSet set, int[][] rows) {
+    Division(DataSet set, int[][] rows, int[] usable) {
+      whole = usable.length == set.size() ? set : set.subset(usable);
       this.set = set;
       this.rows = rows;
     }
 
     DataSet of(int learner) {
-      return rows[learner].length == 0
-          ? set
-          : copies.computeIfAbsent(learner, id -> set.subset(rows[id]));
+      return rows[learner].length == 0 ? whole : copies.computeIfAbsent(learner, id -> set.subset(rows[id]));
     }
 
     String sizes() {
       IntSummaryStatistics sizes =
           Arrays.stream(rows)
-              .mapToInt(own -> own.length == 0 ? set.size() : own.length)
+              .mapToInt(own -> own.length == 0 ? whole.size() : own.length)
               .summaryStatistics();
       long without = Arrays.stream(rows).filter(own -> own.length == 0).count();
       return String.format(Locale.ROOT, "%,d to %,d", sizes.getMin(), sizes.getMax())

@@ -1,5 +1,6 @@
 package dev.starling.data.sample;
 
+import java.util.Arrays;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
@@ -13,9 +14,10 @@ import java.util.stream.IntStream;
  * training rows. Reported test scores still cover the whole test set, and the warnings say why they
  * may mislead.
  *
+ * @param validationRows the rows of the unscreened set that remain; must not be modified
  * @param warnings one sentence each; they quote values of the data
  */
-public record Screening(DataSet validation, DataSet test, List<String> warnings) {
+public record Screening(DataSet validation, BitSet validationRows, DataSet test, List<String> warnings) {
   private static final int MAX_LISTED = 3;
 
   /** Fewer rows choose a model no better than copies do. */
@@ -23,7 +25,7 @@ public record Screening(DataSet validation, DataSet test, List<String> warnings)
 
   /** Returns the held-out sets as they are. */
   public static Screening none(DataSplit data) {
-    return new Screening(data.validation(), data.test(), List.of());
+    return keeping(data.validation(), all(data.validation()), data.test(), List.of());
   }
 
   /**
@@ -41,15 +43,14 @@ public record Screening(DataSet validation, DataSet test, List<String> warnings)
                 "the training set has %s, which dominates the training loss; correct or remove such rows"
                     .formatted(found.describe())));
     DataSet validation = data.validation();
-    if (isValidationSeparate) {
-      validation = validationWithoutCopies(validation, train, warnings);
-    }
+    int[] rows = isValidationSeparate ? validationWithoutCopies(validation, train, warnings) : all(validation);
     DataSet test = data.test();
     if (isTestSeparate) {
       test = testWithoutCopies(test, train, warnings);
     }
-    return new Screening(
-        validationWithoutOutliers(validation, train, data.schema(), warnings),
+    return keeping(
+        validation,
+        Arrays.stream(validationWithoutOutliers(subset(validation, rows), train, data.schema(), warnings)).map(row -> rows[row]).toArray(),
         testWithoutOutliers(test, train, data.schema(), warnings),
         warnings);
   }
@@ -57,15 +58,22 @@ public record Screening(DataSet validation, DataSet test, List<String> warnings)
   /** Screens held-out data against their own test set, where nodes share no training rows. */
   public static Screening ofHeldOut(DataSplit data) {
     List<String> warnings = new ArrayList<>();
-    return new Screening(
+    return keeping(
+        data.validation(),
         validationWithoutOutliers(data.validation(), data.test(), data.schema(), warnings),
         testWithoutOutliers(data.test(), data.test(), data.schema(), warnings),
         warnings);
   }
 
-  private static DataSet validationWithoutOutliers(
+  private static Screening keeping(DataSet validation, int[] rows, DataSet test, List<String> warnings) {
+    BitSet kept = new BitSet();
+    Arrays.stream(rows).forEach(kept::set);
+    return new Screening(subset(validation, rows), kept, test, warnings);
+  }
+
+  private static int[] validationWithoutOutliers(
       DataSet validation, DataSet reference, DataSchema schema, List<String> warnings) {
-    return without(validation, validationOutliers(validation, reference, schema, warnings), 1);
+    return rest(validation, validationOutliers(validation, reference, schema, warnings), 1);
   }
 
   /** Returns the outliers among the validation rows, and adds a warning unless all or none are. */
@@ -73,7 +81,7 @@ public record Screening(DataSet validation, DataSet test, List<String> warnings)
       DataSet validation, DataSet reference, DataSchema schema, List<String> warnings) {
     List<Outliers> found = ofTargetAndWeights(validation, reference, schema);
     found.addAll(Outliers.ofFeatures(validation, reference, schema));
-    if (without(validation, rowsOf(found), 1).size() < validation.size()) {
+    if (rest(validation, rowsOf(found), 1).length < validation.size()) {
       warnings.add(
           "the validation set has %s; validation leaves out such rows, which would decide the best model and the end of the run"
               .formatted(listed(found)));
@@ -105,17 +113,17 @@ public record Screening(DataSet validation, DataSet test, List<String> warnings)
     return found;
   }
 
-  private static DataSet validationWithoutCopies(
+  private static int[] validationWithoutCopies(
       DataSet validation, DataSet train, List<String> warnings) {
     BitSet copies = RowCopies.ofTrainingRows(validation, train);
-    DataSet rest = without(validation, copies, MIN_ROWS_BESIDE_COPIES);
+    int[] rest = rest(validation, copies, MIN_ROWS_BESIDE_COPIES);
     if (!copies.isEmpty()) {
       warnings.add(
           "%,d of the %,d validation rows are duplicates of training rows, %s"
               .formatted(
                   copies.cardinality(),
                   validation.size(),
-                  rest.size() < validation.size()
+                  rest.length < validation.size()
                       ? "so validation leaves them out"
                       : "so validation favours a model that memorizes; give --validation other rows, or omit it"));
     }
@@ -144,15 +152,27 @@ public record Screening(DataSet validation, DataSet test, List<String> warnings)
         + (found.size() > MAX_LISTED ? ", and outliers in further columns" : "");
   }
 
-  /** Returns the whole set if fewer than {@code minRows} rows with any weight would remain. */
   private static DataSet without(DataSet set, BitSet rows, int minRows) {
+    return subset(set, rest(set, rows, minRows));
+  }
+
+  private static DataSet subset(DataSet set, int[] rows) {
+    return rows.length == set.size() ? set : set.subset(rows);
+  }
+
+  private static int[] all(DataSet set) {
+    return IntStream.range(0, set.size()).toArray();
+  }
+
+  /** Returns all rows if fewer than {@code minRows} rows with any weight would remain. */
+  private static int[] rest(DataSet set, BitSet rows, int minRows) {
     if (rows.isEmpty()) {
-      return set;
+      return all(set);
     }
     int[] rest =
         IntStream.range(0, set.size())
             .filter(row -> !rows.get(row) && set.weight(row) > 0)
             .toArray();
-    return rest.length < minRows ? set : set.subset(rest);
+    return rest.length < minRows ? all(set) : rest;
   }
 }

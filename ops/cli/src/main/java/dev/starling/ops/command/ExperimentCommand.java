@@ -1,5 +1,7 @@
 package dev.starling.ops.command;
 
+import dev.starling.rundir.StoredSplit;
+import dev.starling.config.RunConfig;
 import dev.starling.check.Check;
 import dev.starling.data.Digests;
 import dev.starling.learning.Learner;
@@ -195,12 +197,15 @@ public final class ExperimentCommand extends BaseCommand implements Callable<Int
         }
 
         @Override
-        public Consumer<Learner> modelsOf(TrialPlan plan, RunAssembly assembly) {
+        public Consumer<Learner> modelsOf(TrialPlan plan, RunConfig config, RunAssembly assembly) {
           Check.argument(!assembly.description().isStaged(), "--keep-models needs run.stages = 1");
           String keys = SummaryJson.line(plan.settings(assembly.description().seed()));
           RunDirectory run = RunDirectory.at(runs.resolve(Digests.sha256(keys).substring(0, 12)));
           run.write(run.root().resolve("keys.json"), keys + "\n");
           ModelFiles.of(run, assembly).writeJson();
+          // With these two, evaluate finds the run's own test rows.
+          StoredSplit.write(run, assembly);
+          run.write(run.config(), config.render());
           return learner -> run.writeLearner(learner.id(), learner.model().toArray());
         }
       };

@@ -137,7 +137,7 @@ public final class TopologyCommand extends BaseCommand implements Runnable {
     console.print(
         format == OutputFormat.JSON
             ? TopologyText.json(name, size, facts, forecast) + "\n"
-            : TopologyText.of(name, size, facts, forecast));
+            : TopologyText.of(name, topology, facts, forecast));
     plot.ifPresent(this::write);
   }
 

@@ -1,5 +1,7 @@
 package dev.starling.ops.text;
 
+import dev.starling.topology.ChangingTopology;
+import dev.starling.topology.Topology;
 import static dev.starling.summary.NumberFormats.compact;
 import static dev.starling.summary.NumberFormats.count;
 import static dev.starling.summary.NumberFormats.precise;
@@ -36,9 +38,17 @@ public final class TopologyText {
 
   /** Returns the description as newline-terminated lines. */
   public static String of(
-      String name, int learners, GraphFacts facts, Optional<StalenessForecast> forecast) {
+      String name, Topology graph, GraphFacts facts, Optional<StalenessForecast> forecast) {
+    int learners = graph.size();
     FactList lines = new FactList();
     lines.put("graph", name + ", " + NumberFormats.learners(learners));
+    if (graph instanceof ChangingTopology changing && changing.followsTime()) {
+      lines.topic("neighbours");
+      lines.add("%s each at a time, %s in all", span(facts.reads()), span(facts.peers()));
+      lines.put("edges", edges(facts));
+      lines.put("changes", "%d graphs by time, of which the last stays".formatted(facts.period()));
+      return lines.text();
+    }
     boolean isPlain = facts.period() == 1 && facts.reads().equals(facts.peers());
     lines.topic("neighbours");
     lines.add(
@@ -54,6 +64,8 @@ public final class TopologyText {
     lines.topic("staleness");
     if (forecast.isPresent()) {
       addStaleness(forecast.get(), lines);
+    } else if (graph.changes()) {
+      lines.add("not predicted on a graph that changes");
     } else if (learners > 1) {
       lines.add("not predicted above %,d edges", EdgeRates.MAX_EDGES);
     }

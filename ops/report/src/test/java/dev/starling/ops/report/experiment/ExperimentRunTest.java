@@ -153,8 +153,10 @@ class ExperimentRunTest {
     Files.writeString(stored.resolve("rows.csv"), String.join("\n", lines) + "\n");
     run(experiment, stored, 1);
     List<String> migrated = Files.readAllLines(stored.resolve("rows.csv"));
-    assertThat(migrated).hasSize(2).startsWith(text.lines().findFirst().orElseThrow());
-    assertThat(migrated.get(1)).matches(Pattern.quote(lines.get(1)) + ",+0.2 or earlier,*");
+    assertThat(migrated).hasSameSizeAs(lines).startsWith(text.lines().findFirst().orElseThrow());
+    for (int row = 1; row < lines.size(); row++) {
+      assertThat(migrated.get(row)).matches(Pattern.quote(lines.get(row)) + ",+0.2 or earlier,*");
+    }
   }
 
   @Test

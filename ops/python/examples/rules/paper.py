@@ -11,4 +11,4 @@ if __name__ == "__main__":
         claim="Compression saves most of the traffic.", refuted_by="An accuracy far below that of D-SGD.",
         engine="learners", measure=["mean-accuracy", "megabytes"], seeds=3, out="runs/choco",
         sweep={"measuring.evaluation": "20ms"})
-    print(f"The figure is {result.directory / 'choco-curves-steps.pdf'}, and the table results.tex beside it")
+    print(f"The figure is {result.directory}/choco-curves-megabytes.pdf, and the table results.tex beside it")
