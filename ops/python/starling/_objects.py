@@ -24,7 +24,7 @@ KEYS = {"model": "run.model", "algorithm": "algorithm.name", "split": "data.spli
         "data": "data.source", "validation": "data.validation", "test": "data.test", "task": "data.task",
         "topology": "run.topology", "personal": "run.personal", "learners": "run.learners", "updates": "run.updates",
         "seconds": "run.seconds"}
-MODEL_OPTIONS = ("loss", "device", "autocast", "shape", "batch_norm", "metrics")
+MODEL_OPTIONS = ("loss", "device", "autocast", "shape", "batch_norm", "metrics", "cuda_graphs")
 CUSTOM = "custom"
 # Of steps.batch, and of the samples that Java evaluates at a time.
 DEFAULT_BATCH, MAX_LOSS_BATCH = 32, 256
@@ -143,6 +143,8 @@ class Objects:
         options = {spelled(name): value for name, value in self._model_options.items()}
         if isinstance(options.get("shape"), (tuple, list)):
             options["shape"] = "x".join(map(str, options["shape"]))
+        if isinstance(options.get("cuda-graphs"), bool):
+            options["cuda-graphs"] = "on" if options["cuda-graphs"] else "off"
         loss, optimizer = options.get("loss"), options.get("optimizer")
         metrics = _named_metrics(options.pop("metrics", ()))
         if isinstance(model, str):

@@ -37,8 +37,8 @@ def train(data: Any = None, **options: Any) -> Run:
 
     Keys:
         model: also a `torch.nn.Module`, whose weights are the start, or a function or class that makes one.
-        loss, device, autocast, shape, batch_norm: the options of such a model. `loss` is a function of the outputs and
-            the targets, and `shape` a tuple.
+        loss, device, autocast, cuda_graphs, shape, batch_norm: the options of such a model. `loss` is a function of the
+            outputs and the targets, and `shape` a tuple.
         optimizer: also a class of `torch.optim`, or a function that makes
             [optimizers and schedulers](own-models.md#your-own-optimizer) for such a model.
         metrics: [metrics of your own](own-models.md#your-own-metrics) for such a model: a dict of functions or

@@ -77,7 +77,8 @@ class Session(BaseSession):
         device = devices.choose(options.get("device", "cpu"), has_learners == "true", self._undo)
         self._vectors = Vectors(device, self._train_queued, self._call_queued)
         autocast = getattr(torch, options["autocast"]) if "autocast" in options else None
-        self._recipe = Recipe(name, options.get("loss"), int(features), int(classes), device, autocast)
+        wants_graphs = options.get("cuda-graphs") == "on" and has_learners == "true"
+        self._recipe = Recipe(name, options.get("loss"), int(features), int(classes), device, autocast, wants_graphs)
         self._seed, self._optimizer_name = int(seed), options.get("optimizer")
         # What the file draws at its top level must not depend on the run that loads it first.
         self._recipe.seed(0)

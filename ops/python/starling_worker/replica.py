@@ -11,6 +11,7 @@ from torch import Tensor, nn
 from torch.utils._pytree import tree_flatten
 
 from . import Refusal
+from .graphs import CudaGraphs
 from .instance import Instance, Recipe
 from .metrics import MetricsPass
 from .objective import Batch, Objective
@@ -60,6 +61,8 @@ class Replica:
         self._state = ModuleState(Contents(self.instance.roots), self.tensors.bound_ids)
         self._undo.callback(self.discard_changes)
         self._one = torch.ones((), device=self.recipe.device)
+        uses_graphs = self.recipe.wants_graphs and theta.is_cuda
+        self._graphs = CudaGraphs(self.recipe.name, theta, self._captured_gradient) if uses_graphs else None
 
     def close(self) -> None:
         self._undo.close()
@@ -73,17 +76,14 @@ class Replica:
 
         If it returns, call `end_batch` next.
         """
-        self.tensors.pull()
         self.recipe.seed(seed)
         batch = read()
+        if self._graphs is not None and (replayed := self._replay(self._graphs, batch)) is not None:
+            return replayed
+        self.tensors.pull()
         try:
             self._state.put(self._learners.get(learner, {}))
-            output, scores = self._forward(batch, True)
-            loss = self.objective.loss(output, scores, batch, self.returns_probabilities.get(True, False))
-            if loss.requires_grad:
-                # loss.backward(), whose checks take a sixth of a small model's step.
-                torch.autograd.Variable._execution_engine.run_backward(
-                    (loss,), (self._one,), False, False, (), allow_unreachable=True, accumulate_grad=True)
+            output, loss = self._backward(batch)
             is_unlabelled = batch.is_labelled is not None and not batch.is_labelled.any()
             if not loss.requires_grad and not is_unlabelled:
                 raise Refusal("the loss does not depend on any parameter that requires a gradient")
@@ -98,6 +98,26 @@ class Replica:
         value = loss.item()
         # PyTorch's mean over no labels is NaN, with a gradient of 0.
         return 0.0 if is_unlabelled and math.isnan(value) else value, missing
+
+    def _backward(self, batch: Batch) -> tuple[Any, Tensor]:
+        output, scores = self._forward(batch, True)
+        loss = self.objective.loss(output, scores, batch, self.returns_probabilities.get(True, False))
+        if loss.requires_grad:
+            # loss.backward(), whose checks take a sixth of a small model's step.
+            torch.autograd.Variable._execution_engine.run_backward(
+                (loss,), (self._one,), False, False, (), allow_unreachable=True, accumulate_grad=True)
+        return output, loss
+
+    def _replay(self, graphs: CudaGraphs, batch: Batch) -> tuple[float, list[int]] | None:
+        if self._learners:
+            names = ", ".join(self._state.names(next(iter(self._learners.values())))[:10])
+            raise Refusal(f"{self.recipe.name} changes state outside its state_dict ({names}), which a CUDA graph would"
+                          " not repeat: keep it in buffers, or remove the option cuda-graphs")
+        return graphs.train(batch)
+
+    def _captured_gradient(self, batch: Batch) -> tuple[Tensor, list[int]]:
+        self.tensors.pull()
+        return self._backward(batch)[1].detach(), self.tensors.collect()
 
     def outside_tensors(self) -> set[Tensor]:
         """Returns what the loss of the open batch gives a gradient, but neither θ nor the module holds."""

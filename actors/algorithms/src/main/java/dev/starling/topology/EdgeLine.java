@@ -19,12 +19,15 @@ record EdgeLine(String text, List<String> words, boolean hasAttribute) {
   private static final Pattern BETWEEN = Pattern.compile("[\\s,;\"']+");
 
   private static final Pattern QUOTED_DECIMAL = Pattern.compile("\"(\\d+),(\\d+)\"");
-  private static final Pattern DECIMAL_CELL = Pattern.compile("(?<=^|[;\\t])(\\d+),(\\d+)(?=[;\\t]|\\s*$)");
+  private static final Pattern DECIMAL_CELL =
+      Pattern.compile("(?<=^|[;\\t])(\\d+),(\\d+)(?=[;\\t]|\\s*$)");
 
   /** A spreadsheet writes a decimal comma in quotes, or between semicolons or tabs. */
   private static String withDecimalPoints(String line) {
     String unquoted = QUOTED_DECIMAL.matcher(line).replaceAll("$1.$2");
-    return unquoted.split("[;\t]", -1).length < 3 ? unquoted : DECIMAL_CELL.matcher(unquoted).replaceAll("$1.$2");
+    return unquoted.split("[;\t]", -1).length < 3
+        ? unquoted
+        : DECIMAL_CELL.matcher(unquoted).replaceAll("$1.$2");
   }
 
   static EdgeLine of(String line) {

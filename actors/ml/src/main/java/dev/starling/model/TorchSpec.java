@@ -33,7 +33,7 @@ public record TorchSpec(PythonCode code, String savedLabels, OptionalLong seed)
   private static final String ROLE = "model";
 
   private static final String OPTION =
-      "loss=[^=]+|optimizer=[^=]+|metrics=[^=]+|device=[^=]+|autocast=bfloat16|shape=[1-9]\\d*(x[1-9]\\d*)*|batch-norm=(mixed|local)|seed=\\d{1,20}|"
+      "loss=[^=]+|optimizer=[^=]+|metrics=[^=]+|device=[^=]+|autocast=bfloat16|cuda-graphs=(on|off)|shape=[1-9]\\d*(x[1-9]\\d*)*|batch-norm=(mixed|local)|seed=\\d{1,20}|"
           + FIRST_LAYOUT;
 
   public TorchSpec {
@@ -41,7 +41,7 @@ public record TorchSpec(PythonCode code, String savedLabels, OptionalLong seed)
       if (!option.matches(OPTION)) {
         throw new IllegalArgumentException(
             ("unknown option '%s' of a PyTorch model; known: loss=NAME, optimizer=NAME,"
-                    + " metrics=NAME,..., device=NAME, autocast=bfloat16, shape=CxHxW, batch-norm=mixed, batch-norm=local")
+                    + " metrics=NAME,..., device=NAME, autocast=bfloat16, cuda-graphs=on, shape=CxHxW, batch-norm=mixed, batch-norm=local")
                 .formatted(option));
       }
     }

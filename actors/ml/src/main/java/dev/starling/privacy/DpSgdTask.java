@@ -1,10 +1,10 @@
 package dev.starling.privacy;
 
-import dev.starling.params.NamedTensor;
 import dev.starling.data.DataSet;
 import dev.starling.learning.LocalTask;
 import dev.starling.model.ClippedGradientSum;
 import dev.starling.params.LayerRange;
+import dev.starling.params.NamedTensor;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;

@@ -148,7 +148,8 @@ final class DescriptionReader {
     for (Criterion metric : TorchSpec.metricsOf(run.model())) {
       if (algorithm.spec().metrics().stream().anyMatch(own -> own.name().equals(metric.name()))) {
         throw settings.refused(
-            AlgorithmKeys.NAME, "has a metric %s, and so has the model: rename one".formatted(metric.name()));
+            AlgorithmKeys.NAME,
+            "has a metric %s, and so has the model: rename one".formatted(metric.name()));
       }
     }
     if (run.gossip().isByUpdates() || algorithm.values().isCustom()) {

@@ -1,6 +1,5 @@
 package dev.starling.config;
 
-import dev.starling.model.TorchSpec;
 import static dev.starling.keys.Keys.ALGORITHM;
 import static dev.starling.keys.Keys.BATCH;
 import static dev.starling.keys.Keys.CAPACITY;
@@ -32,6 +31,7 @@ import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.keys.Key;
 import dev.starling.model.ModelTraits;
+import dev.starling.model.TorchSpec;
 import dev.starling.python.PythonCode;
 import java.util.List;
 import java.util.Optional;
@@ -213,7 +213,8 @@ final class RunRules {
         && TorchSpec.namesOptimizer(in.get(MODEL))
         && !in.statesSettingOf(AlgorithmSettings.PRIMAL_GOSSIP)
         && !in.statesSettingOf(AlgorithmSettings.ANCHORED_GOSSIP)) {
-      // The other two take gradients at a trailing average, which a recipe for one loop does not suit.
+      // The other two take gradients at a trailing average, which a recipe for one loop does not
+      // suit.
       return Choice.of(plain, "applies the model's own optimizer as it is, on IID partitions");
     }
     if (PrimalRules.applies(in)) {

@@ -22,7 +22,13 @@ public record MetricSpread(String name, double min, double median, double max, d
 
   private static MetricSpread of(List<LearnerScore> scores, String name) {
     // An algorithm may call a metric "loss".
-    ToDoubleFunction<LearnerScore> value = score -> score.metrics().stream().filter(each -> each.name().equals(name)).mapToDouble(MetricValue::value).findFirst().orElse(Double.NaN);
+    ToDoubleFunction<LearnerScore> value =
+        score ->
+            score.metrics().stream()
+                .filter(each -> each.name().equals(name))
+                .mapToDouble(MetricValue::value)
+                .findFirst()
+                .orElse(Double.NaN);
     Spread all = Spread.of(scores, value);
     return all == null
         ? null

@@ -1,11 +1,11 @@
 package dev.starling.run;
 
-import dev.starling.data.sample.Screening;
 import dev.starling.check.Check;
 import dev.starling.data.DataSplit;
 import dev.starling.data.partition.OwnHeldOutSets;
 import dev.starling.data.partition.Partitions;
 import dev.starling.data.partition.PartitionsFile;
+import dev.starling.data.sample.Screening;
 import dev.starling.keys.Keys;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,8 @@ public record PersonalSettings(List<String> tensors, String evaluation) {
   }
 
   /** Returns the learners' own validation and test sets; empty if all use the whole sets. */
-  Optional<OwnHeldOutSets> ownSets(RunDescription run, DataSplit data, Partitions partitions, Screening screening) {
+  Optional<OwnHeldOutSets> ownSets(
+      RunDescription run, DataSplit data, Partitions partitions, Screening screening) {
     if (evaluation.equals("shared") || !canHaveOwnSets(run.data(), run.stages())) {
       return Optional.empty();
     }
@@ -45,7 +46,8 @@ public record PersonalSettings(List<String> tensors, String evaluation) {
         && !file.map(PartitionsFile::listsHeldOutRows).orElse(false)) {
       return Optional.empty();
     }
-    Optional<OwnHeldOutSets> sets = OwnHeldOutSets.of(data, partitions, file, screening.validationRows()::get);
+    Optional<OwnHeldOutSets> sets =
+        OwnHeldOutSets.of(data, partitions, file, screening.validationRows()::get);
     Check.argument(
         sets.isPresent() || !isWanted,
         "data.evaluation = own needs classes, clients or a file of partitions, to tell whose a held-out row is");

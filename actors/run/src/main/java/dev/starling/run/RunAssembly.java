@@ -120,7 +120,8 @@ public final class RunAssembly {
     this.share = share;
     this.from = from;
     this.screening = screening;
-    ownSets = description.personal().ownSets(description, share.data(), share.partitions(), screening);
+    ownSets =
+        description.personal().ownSets(description, share.data(), share.partitions(), screening);
     data = share.data().withHeldOut(screening.validation(), share.data().test());
     curvePart = data.validation().sample(MAX_CURVE_SAMPLES);
     selectionPart =

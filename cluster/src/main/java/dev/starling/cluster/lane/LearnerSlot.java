@@ -5,7 +5,6 @@ import dev.starling.actor.LearnerLane;
 import dev.starling.actor.LearnerMessage;
 import dev.starling.actor.StartingState;
 import dev.starling.checkpoint.Checkpoint;
-import dev.starling.checkpoint.CheckpointImage;
 import dev.starling.checkpoint.DamagedCheckpointException;
 import dev.starling.cluster.frames.FrameRun;
 import dev.starling.cluster.frames.FrameSender;

@@ -109,7 +109,12 @@ final class SynchronousAdapter extends RoundAlgorithm {
 
   @Override
   protected void checkpoint(StateFields state) {
-    state.part(delegate::save, in -> { delegate.restore(in); isRestored = true; });
+    state.part(
+        delegate::save,
+        in -> {
+          delegate.restore(in);
+          isRestored = true;
+        });
   }
 
   @Override

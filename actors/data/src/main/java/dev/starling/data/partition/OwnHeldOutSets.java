@@ -1,6 +1,5 @@
 package dev.starling.data.partition;
 
-import java.util.function.IntPredicate;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import java.util.Arrays;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -34,13 +34,17 @@ public final class OwnHeldOutSets {
    * @param mayValidate accepts the validation rows that the screening has kept
    */
   public static Optional<OwnHeldOutSets> of(
-      DataSplit data, Partitions partitions, Optional<PartitionsFile> file, IntPredicate mayValidate) {
+      DataSplit data,
+      Partitions partitions,
+      Optional<PartitionsFile> file,
+      IntPredicate mayValidate) {
     if (data.train().classes() == 0 && file.isEmpty() && partitions.clientNames().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
         new OwnHeldOutSets(
-            divide(data.validation(), partitions, given(data, partitions, file, false), mayValidate),
+            divide(
+                data.validation(), partitions, given(data, partitions, file, false), mayValidate),
             divide(data.test(), partitions, given(data, partitions, file, true), _ -> true)));
   }
 
@@ -75,12 +79,17 @@ public final class OwnHeldOutSets {
         .toArray(int[][]::new);
   }
 
-  private static Division divide(DataSet set, Partitions partitions, int[][] rows, IntPredicate isUsable) {
+  private static Division divide(
+      DataSet set, Partitions partitions, int[][] rows, IntPredicate isUsable) {
     Arrays.setAll(rows, learner -> Arrays.stream(rows[learner]).filter(isUsable).toArray());
     int[][] ofClass = new int[set.classes()][];
     Arrays.setAll(
         ofClass,
-        label -> IntStream.range(0, set.size()).filter(row -> set.target(row) == label).filter(isUsable).toArray());
+        label ->
+            IntStream.range(0, set.size())
+                .filter(row -> set.target(row) == label)
+                .filter(isUsable)
+                .toArray());
     double[] totals = new double[set.classes()];
     for (int learner = 0; learner < rows.length; learner++) {
       int[] counts = partitions.classCounts(learner);
@@ -138,7 +147,9 @@ public final class OwnHeldOutSets {
     }
 
     DataSet of(int learner) {
-      return rows[learner].length == 0 ? whole : copies.computeIfAbsent(learner, id -> set.subset(rows[id]));
+      return rows[learner].length == 0
+          ? whole
+          : copies.computeIfAbsent(learner, id -> set.subset(rows[id]));
     }
 
     String sizes() {

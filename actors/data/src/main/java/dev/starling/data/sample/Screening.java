@@ -1,10 +1,10 @@
 package dev.starling.data.sample;
 
-import java.util.Arrays;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -17,7 +17,8 @@ import java.util.stream.IntStream;
  * @param validationRows the rows of the unscreened set that remain; must not be modified
  * @param warnings one sentence each; they quote values of the data
  */
-public record Screening(DataSet validation, BitSet validationRows, DataSet test, List<String> warnings) {
+public record Screening(
+    DataSet validation, BitSet validationRows, DataSet test, List<String> warnings) {
   private static final int MAX_LISTED = 3;
 
   /** Fewer rows choose a model no better than copies do. */
@@ -43,14 +44,20 @@ public record Screening(DataSet validation, BitSet validationRows, DataSet test,
                 "the training set has %s, which dominates the training loss; correct or remove such rows"
                     .formatted(found.describe())));
     DataSet validation = data.validation();
-    int[] rows = isValidationSeparate ? validationWithoutCopies(validation, train, warnings) : all(validation);
+    int[] rows =
+        isValidationSeparate
+            ? validationWithoutCopies(validation, train, warnings)
+            : all(validation);
     DataSet test = data.test();
     if (isTestSeparate) {
       test = testWithoutCopies(test, train, warnings);
     }
     return keeping(
         validation,
-        Arrays.stream(validationWithoutOutliers(subset(validation, rows), train, data.schema(), warnings)).map(row -> rows[row]).toArray(),
+        Arrays.stream(
+                validationWithoutOutliers(subset(validation, rows), train, data.schema(), warnings))
+            .map(row -> rows[row])
+            .toArray(),
         testWithoutOutliers(test, train, data.schema(), warnings),
         warnings);
   }
@@ -65,7 +72,8 @@ public record Screening(DataSet validation, BitSet validationRows, DataSet test,
         warnings);
   }
 
-  private static Screening keeping(DataSet validation, int[] rows, DataSet test, List<String> warnings) {
+  private static Screening keeping(
+      DataSet validation, int[] rows, DataSet test, List<String> warnings) {
     BitSet kept = new BitSet();
     Arrays.stream(rows).forEach(kept::set);
     return new Screening(subset(validation, rows), kept, test, warnings);

@@ -27,7 +27,8 @@ class OwnHeldOutSetsTest {
     DataSplit data = DataSources.open("fashion-mini", SEED);
     Partitions partitions = Partitioners.parse("dirichlet:0.1").partition(data, 6, SEED);
 
-    OwnHeldOutSets sets = OwnHeldOutSets.of(data, partitions, Optional.empty(), _ -> true).orElseThrow();
+    OwnHeldOutSets sets =
+        OwnHeldOutSets.of(data, partitions, Optional.empty(), _ -> true).orElseThrow();
 
     assertThat(IntStream.range(0, 6).map(learner -> sets.test(learner).size()).sum())
         .isEqualTo(data.test().size());
@@ -63,7 +64,8 @@ class OwnHeldOutSetsTest {
           OwnHeldOutSets.of(
                   data,
                   Partitioners.parse(split).partition(data, 2, SEED),
-                  PartitionsFile.of(split), _ -> true)
+                  PartitionsFile.of(split),
+                  _ -> true)
               .orElseThrow();
 
       for (DataSet own : List.of(sets.validation(1), sets.test(1))) {
@@ -81,9 +83,11 @@ class OwnHeldOutSetsTest {
     DataSplit data = DataSources.open("digits", SEED);
     Partitions partitions = Partitioners.parse("iid").partition(data, 2, SEED);
 
-    OwnHeldOutSets sets = OwnHeldOutSets.of(data, partitions, Optional.empty(), row -> row >= 10).orElseThrow();
+    OwnHeldOutSets sets =
+        OwnHeldOutSets.of(data, partitions, Optional.empty(), row -> row >= 10).orElseThrow();
 
-    assertThat(sets.validation(0).size() + sets.validation(1).size()).isEqualTo(data.validation().size() - 10);
+    assertThat(sets.validation(0).size() + sets.validation(1).size())
+        .isEqualTo(data.validation().size() - 10);
   }
 
   @Test
@@ -98,7 +102,8 @@ class OwnHeldOutSetsTest {
                   "[{\"train\": [0, 1, 2, 3], " + entry.split("§", -1)[0] + "}]");
       Partitions partitions = Partitioners.parse(split).partition(data, 1, SEED);
 
-      assertThatThrownBy(() -> OwnHeldOutSets.of(data, partitions, PartitionsFile.of(split), _ -> true))
+      assertThatThrownBy(
+              () -> OwnHeldOutSets.of(data, partitions, PartitionsFile.of(split), _ -> true))
           .hasMessageContaining(entry.split("§", -1)[1]);
     }
   }

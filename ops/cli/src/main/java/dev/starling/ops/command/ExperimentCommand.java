@@ -1,8 +1,7 @@
 package dev.starling.ops.command;
 
-import dev.starling.rundir.StoredSplit;
-import dev.starling.config.RunConfig;
 import dev.starling.check.Check;
+import dev.starling.config.RunConfig;
 import dev.starling.data.Digests;
 import dev.starling.learning.Learner;
 import dev.starling.metrics.EvaluationLines;
@@ -16,6 +15,7 @@ import dev.starling.ops.terminal.ShellWord;
 import dev.starling.run.RunAssembly;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.RunLock;
+import dev.starling.rundir.StoredSplit;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.ExperimentCatalogue;
 import dev.starling.sim.experiment.TrialHost;

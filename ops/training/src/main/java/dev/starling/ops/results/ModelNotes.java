@@ -41,7 +41,8 @@ final class ModelNotes {
         .ownSets()
         .ifPresent(sets ->
             ofScores.add(
-                sets.describe() + "; the scores of model.npy alone, and those of evaluate, are on the whole test set"));
+                sets.describe()
+                    + "; the scores of model.npy alone, and those of evaluate, are on the whole test set"));
     if (assembly.data().train().dataset() != null) {
       ofData = assembly.data().notes();
     } else if (!isTable(assembly.data())) {

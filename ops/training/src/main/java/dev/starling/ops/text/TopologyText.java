@@ -1,16 +1,16 @@
 package dev.starling.ops.text;
 
-import dev.starling.topology.ChangingTopology;
-import dev.starling.topology.Topology;
 import static dev.starling.summary.NumberFormats.compact;
 import static dev.starling.summary.NumberFormats.count;
 import static dev.starling.summary.NumberFormats.precise;
 import static dev.starling.summary.NumberFormats.share;
 
 import dev.starling.summary.NumberFormats;
+import dev.starling.topology.ChangingTopology;
 import dev.starling.topology.EdgeRates;
 import dev.starling.topology.GraphFacts;
 import dev.starling.topology.GraphFacts.Span;
+import dev.starling.topology.Topology;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;

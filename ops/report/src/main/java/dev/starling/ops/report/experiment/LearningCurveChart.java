@@ -137,7 +137,10 @@ final class LearningCurveChart {
     List<Pen> pens = new ArrayList<>();
     for (Color arm : ofArms) {
       int i = pens.size();
-      int ofArm = Collections.frequency(ofArms, arm) > 1 ? Collections.frequency(ofArms.subList(0, i), arm) : Palette.RUNS.indexOf(arm) % DASHES.length;
+      int ofArm =
+          Collections.frequency(ofArms, arm) > 1
+              ? Collections.frequency(ofArms.subList(0, i), arm)
+              : Palette.RUNS.indexOf(arm) % DASHES.length;
       // Dashes tell the arms apart in a grey print.
       int style = isByArm ? ofArm : i / hues;
       pens.add(Pen.line(isByArm ? arm : Palette.RUNS.get(i % hues), 2, DASHES[style]));
