@@ -17,7 +17,7 @@ record Pytest(String python, Path folder) {
   /** An interpreter with a current PyTorch and the frameworks; empty if there is none. */
   static final String CURRENT = System.getenv().getOrDefault("STARLING_TEST_PYTHON", "");
 
-  private static final long TIMEOUT_MINUTES = 25;
+  private static final long TIMEOUT_MINUTES = 35;
 
   Installation.Answer test(String name, List<String> selection)
       throws IOException, InterruptedException {

@@ -16,12 +16,14 @@ import java.util.Optional;
  * @param tensors the patterns of {@code run.personal}; empty if the whole model is shared
  * @param evaluation the value of {@code data.evaluation}
  */
-public record PersonalSettings(List<String> tensors, String evaluation) {
-  public static final PersonalSettings NONE = new PersonalSettings(List.of(), "auto");
+public record PersonalSettings(List<String> tensors, Rows evaluation) {
+  public static final PersonalSettings NONE = new PersonalSettings(List.of(), Rows.AUTO);
+
+  /** The held-out rows on which a learner is scored. */
+  public enum Rows { AUTO, SHARED, OWN }
 
   public PersonalSettings {
     tensors = List.copyOf(tensors);
-    Keys.EVALUATION_SETS.require(evaluation);
   }
 
   void requireFits(RunDescription.Data data, int stages, PrivacySettings privacy) {
@@ -29,18 +31,18 @@ public record PersonalSettings(List<String> tensors, String evaluation) {
         tensors.isEmpty() || (stages == 1 && !privacy.isEnabled() && !data.isAtSites()),
         "run.personal cannot be used with pipeline stages, under DP-SGD or among sites");
     Check.argument(
-        !evaluation.equals("own") || canHaveOwnSets(data, stages),
+        evaluation != Rows.OWN || canHaveOwnSets(data, stages),
         "data.evaluation = own needs data that every node reads whole, and no pipeline stages");
   }
 
   /** Returns the learners' own validation and test sets; empty if all use the whole sets. */
   Optional<OwnHeldOutSets> ownSets(
       RunDescription run, DataSplit data, Partitions partitions, Screening screening) {
-    if (evaluation.equals("shared") || !canHaveOwnSets(run.data(), run.stages())) {
+    if (evaluation == Rows.SHARED || !canHaveOwnSets(run.data(), run.stages())) {
       return Optional.empty();
     }
     Optional<PartitionsFile> file = PartitionsFile.of(run.data().split());
-    boolean isWanted = evaluation.equals("own");
+    boolean isWanted = evaluation == Rows.OWN;
     if (!isWanted
         && tensors.isEmpty()
         && !file.map(PartitionsFile::listsHeldOutRows).orElse(false)) {

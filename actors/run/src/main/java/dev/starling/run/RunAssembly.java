@@ -510,7 +510,7 @@ public final class RunAssembly {
 
   /** Returns the run without the learners' own held-out rows, for a model of all training rows. */
   public RunAssembly withSharedSets() {
-    PersonalSettings shared = new PersonalSettings(List.of(), "shared");
+    PersonalSettings shared = new PersonalSettings(List.of(), PersonalSettings.Rows.SHARED);
     return ownSets.isEmpty()
         ? this
         : new RunAssembly(

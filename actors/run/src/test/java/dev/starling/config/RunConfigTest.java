@@ -265,6 +265,7 @@ class RunConfigTest {
               class-weights = "none"
               sample-weights = ""
               reading = 9
+              evaluation = "auto"
               split-bins = true
               extend-knots = true
               seed = auto
