@@ -155,9 +155,10 @@ class ArchitectureTest {
   static final ArchRule groupsShouldSeeNoHost =
       mayOnlySee("group", "learning", "params", "random", "version", "algorithm", "gossiprate");
 
+  /** The scores of learners include the metrics of their model. */
   @ArchTest
   static final ArchRule measurementShouldStandAboveLearners =
-      mayOnlySee("measure", "learning", "params", "version");
+      mayOnlySee("measure", "learning", "model", "params", "version");
 
   @ArchTest
   static final ArchRule learnersShouldNotSeeTheExactStaleness =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.config.RunConfig;
+import dev.starling.measure.Spread;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.random.RandomStream;
@@ -12,7 +13,6 @@ import dev.starling.summary.ClassifierMetrics;
 import dev.starling.summary.ClientSummary;
 import dev.starling.summary.Problem;
 import dev.starling.summary.RunSummary;
-import dev.starling.summary.Spread;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.measure.Spread;
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.rundir.RunDirectory;
-import dev.starling.summary.Spread;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

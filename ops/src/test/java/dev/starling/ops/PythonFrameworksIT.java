@@ -15,7 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("concurrent")
 class PythonFrameworksIT {
   static final List<String> PATHS =
-      List.of("tests/frameworks", "tests/test_install.py", "tests/test_examples.py", "tests/test_rules.py");
+      List.of(
+          "tests/frameworks",
+          "tests/test_install.py",
+          "tests/test_examples.py",
+          "tests/test_rules.py");
 
   @Test
   void shouldInstallAndWorkWithTheFrameworks(@TempDir Path folder)

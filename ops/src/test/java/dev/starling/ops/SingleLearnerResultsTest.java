@@ -43,7 +43,10 @@ class SingleLearnerResultsTest {
   private static void assertHasKeys(JsonNode actual, JsonNode expected) {
     for (Map.Entry<String, JsonNode> key : expected.properties()) {
       assertThat(actual.has(key.getKey())).as("%s in %s", key.getKey(), actual).isTrue();
-      assertHasKeys(actual.get(key.getKey()), key.getValue());
+      // The recipe has the keys of the algorithm, and a single learner gets another by default.
+      if (!key.getKey().equals("recipe")) {
+        assertHasKeys(actual.get(key.getKey()), key.getValue());
+      }
     }
   }
 

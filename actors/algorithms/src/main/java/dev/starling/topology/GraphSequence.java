@@ -39,6 +39,11 @@ final class GraphSequence implements ChangingTopology, MixingRounds {
   }
 
   @Override
+  public CurrentGraph follow() {
+    return new SequenceView(this);
+  }
+
+  @Override
   public boolean followsTime() {
     return followsTime;
   }

@@ -123,7 +123,7 @@ public final class Learner implements LearnerView, AutoCloseable {
       SharedParts shared) {
     this.id = id;
     this.settings = shared.like(settings);
-    graph = topology instanceof ChangingTopology changing ? new CurrentGraph(changing) : null;
+    graph = topology instanceof ChangingTopology changing ? changing.follow() : null;
     parts =
         LearnerParts.assemble(
             id, this.settings, task, graph == null ? topology : graph, seed, incarnation, shared);

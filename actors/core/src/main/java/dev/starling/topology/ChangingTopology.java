@@ -13,6 +13,9 @@ public interface ChangingTopology extends Topology {
    */
   Topology at(long round, long elapsedNs);
 
+  /** Returns a new view for one learner. */
+  CurrentGraph follow();
+
   /** Returns whether the time decides, on which synchronous learners could not agree. */
   boolean followsTime();
 

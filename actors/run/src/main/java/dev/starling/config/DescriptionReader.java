@@ -115,7 +115,10 @@ final class DescriptionReader {
             settings.get(Keys.DP_CLIP_NORM),
             settings.get(Keys.DP_SAMPLING_RATE),
             settings.get(Keys.DP_PARAMETER_NOISE)),
-        new PersonalSettings(names(Keys.PERSONAL), PersonalSettings.Rows.valueOf(settings.get(Keys.EVALUATION_SETS).toUpperCase(Locale.ROOT))));
+        new PersonalSettings(
+            names(Keys.PERSONAL),
+            PersonalSettings.Rows.valueOf(
+                settings.get(Keys.EVALUATION_SETS).toUpperCase(Locale.ROOT))));
   }
 
   private List<String> names(Key<String> key) {

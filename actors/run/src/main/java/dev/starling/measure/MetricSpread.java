@@ -1,7 +1,6 @@
 package dev.starling.measure;
 
 import dev.starling.model.MetricValue;
-import dev.starling.summary.Spread;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;

@@ -5,9 +5,9 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.Lateness;
 import dev.starling.measure.RunProgress;
+import dev.starling.measure.Spread;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.summary.LatenessMillis;
-import dev.starling.summary.Spread;
 import java.util.Optional;
 import java.util.function.Function;
 

@@ -1,9 +1,9 @@
 package dev.starling.metrics;
 
 import dev.starling.check.Check;
+import dev.starling.measure.Spread;
 import dev.starling.platform.Platform;
 import dev.starling.saved.IoErrors;
-import dev.starling.summary.Spread;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

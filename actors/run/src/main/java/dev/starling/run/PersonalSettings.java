@@ -6,7 +6,6 @@ import dev.starling.data.partition.OwnHeldOutSets;
 import dev.starling.data.partition.Partitions;
 import dev.starling.data.partition.PartitionsFile;
 import dev.starling.data.sample.Screening;
-import dev.starling.keys.Keys;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,7 +19,11 @@ public record PersonalSettings(List<String> tensors, Rows evaluation) {
   public static final PersonalSettings NONE = new PersonalSettings(List.of(), Rows.AUTO);
 
   /** The held-out rows on which a learner is scored. */
-  public enum Rows { AUTO, SHARED, OWN }
+  public enum Rows {
+    AUTO,
+    SHARED,
+    OWN
+  }
 
   public PersonalSettings {
     tensors = List.copyOf(tensors);

@@ -1,6 +1,7 @@
 package dev.starling.summary;
 
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.Spread;
 import java.util.List;
 
 /**

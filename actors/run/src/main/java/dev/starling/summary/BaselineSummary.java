@@ -2,6 +2,7 @@ package dev.starling.summary;
 
 import dev.starling.baseline.BaselineScore;
 import dev.starling.baseline.Baselines;
+import dev.starling.measure.Spread;
 import dev.starling.model.Evaluation;
 import java.util.List;
 import java.util.function.ToDoubleFunction;

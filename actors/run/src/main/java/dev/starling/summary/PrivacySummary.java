@@ -1,5 +1,6 @@
 package dev.starling.summary;
 
+import dev.starling.measure.Spread;
 import dev.starling.privacy.DpSgdPlan;
 import dev.starling.run.PrivacyPlans;
 import dev.starling.run.RunAssembly;

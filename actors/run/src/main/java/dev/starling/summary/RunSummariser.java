@@ -3,6 +3,7 @@ package dev.starling.summary;
 import dev.starling.baseline.Baselines;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.Spread;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
 import java.util.Arrays;

@@ -3,6 +3,7 @@ package dev.starling.summary;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.measure.NodeOutages;
+import dev.starling.measure.Spread;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.starling.summary;
 
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.MetricSpread;
+import dev.starling.measure.Spread;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.starling.measure.NodeLink;
 import dev.starling.measure.NodeMemory;
 import dev.starling.measure.NodeOutages;
+import dev.starling.measure.Spread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

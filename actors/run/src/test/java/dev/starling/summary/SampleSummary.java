@@ -1,5 +1,6 @@
 package dev.starling.summary;
 
+import dev.starling.measure.Spread;
 import java.util.Map;
 
 /** The result of a run as the defaults would leave it, made up. */

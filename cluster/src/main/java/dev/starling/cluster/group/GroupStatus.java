@@ -14,7 +14,7 @@ import dev.starling.measure.LearnerGauges;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
 import dev.starling.measure.RunProgressBuilder;
-import dev.starling.summary.Spread;
+import dev.starling.measure.Spread;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

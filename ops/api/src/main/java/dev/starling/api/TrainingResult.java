@@ -1,7 +1,7 @@
 package dev.starling.api;
 
+import dev.starling.measure.Spread;
 import dev.starling.summary.RunSummary;
-import dev.starling.summary.Spread;
 import java.util.List;
 import java.util.Objects;
 

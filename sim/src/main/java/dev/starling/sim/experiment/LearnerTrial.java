@@ -16,7 +16,6 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
 import dev.starling.sim.staleness.StalenessTheory;
-import dev.starling.sim.trial.ScoreFigures;
 import dev.starling.summary.SummaryJson;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -8,6 +8,7 @@ import dev.starling.model.Evaluation;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.VirtualCluster;
 import dev.starling.sim.experiment.LearnerFigure;
+import dev.starling.sim.experiment.ScoreFigures;
 import dev.starling.sim.experiment.TrialCurve;
 import java.util.ArrayList;
 import java.util.List;

@@ -16,6 +16,7 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.experiment.LearnerFigure;
 import dev.starling.sim.experiment.ModelMetricFigure;
+import dev.starling.sim.experiment.ScoreFigures;
 import dev.starling.sim.experiment.SweepEngine;
 import dev.starling.sim.experiment.SweptFigure;
 import dev.starling.sim.experiment.TrialCurve;

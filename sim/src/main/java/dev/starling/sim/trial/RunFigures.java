@@ -9,6 +9,7 @@ import dev.starling.model.Evaluation;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
 import dev.starling.sim.experiment.LearnerFigure;
+import dev.starling.sim.experiment.ScoreFigures;
 import dev.starling.summary.RunMeasurements;
 import dev.starling.summary.Settling;
 import java.util.List;

@@ -18,6 +18,7 @@ import dev.starling.sim.VirtualCluster;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRunListener;
 import dev.starling.sim.experiment.LearnerFigure;
+import dev.starling.sim.experiment.ScoreFigures;
 import dev.starling.sim.experiment.TrialCurve;
 import dev.starling.sim.experiment.TrialMeasurement;
 import dev.starling.sim.experiment.TrialPlan;

@@ -7,6 +7,7 @@ import static dev.starling.summary.NumberFormats.fixed;
 import static dev.starling.summary.NumberFormats.precise;
 import static dev.starling.summary.NumberFormats.share;
 
+import dev.starling.measure.Spread;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.report.HtmlPage.Role;
@@ -25,7 +26,6 @@ import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Problem;
 import dev.starling.summary.RunIdentity;
 import dev.starling.summary.RunSummary;
-import dev.starling.summary.Spread;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

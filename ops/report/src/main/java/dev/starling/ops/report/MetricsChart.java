@@ -1,8 +1,8 @@
 package dev.starling.ops.report;
 
+import dev.starling.measure.Spread;
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.summary.Spread;
 import java.awt.Color;
 import java.util.List;
 import java.util.Locale;

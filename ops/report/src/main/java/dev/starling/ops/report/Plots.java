@@ -15,6 +15,7 @@ import static dev.starling.metrics.MetricsColumn.STALENESS_MEAN;
 import static dev.starling.metrics.MetricsColumn.STALENESS_P99;
 import static dev.starling.metrics.MetricsColumn.STALENESS_RECENT;
 
+import dev.starling.measure.Spread;
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.MetricsSeries;
@@ -24,7 +25,6 @@ import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.MeasuredStaleness;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Settling;
-import dev.starling.summary.Spread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package dev.starling.ops.web;
 
+import dev.starling.measure.Spread;
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.summary.Spread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

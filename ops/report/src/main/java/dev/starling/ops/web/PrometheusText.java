@@ -2,9 +2,9 @@ package dev.starling.ops.web;
 
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.measure.Spread;
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.summary.Spread;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;

@@ -2,6 +2,7 @@ package dev.starling.ops.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.measure.Spread;
 import dev.starling.ops.report.BaselineVerdict.Outcome;
 import dev.starling.summary.AccuracySummary;
 import dev.starling.summary.BaselineSummary;
@@ -12,7 +13,6 @@ import dev.starling.summary.Problem;
 import dev.starling.summary.RunIdentity;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.SampleSummary;
-import dev.starling.summary.Spread;
 import dev.starling.summary.SummaryJson;
 import dev.starling.summary.WeightedScore;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.starling.ops.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.measure.Spread;
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.results.ReportInput;
 import dev.starling.summary.BaselineSummary;
-import dev.starling.summary.Spread;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.StringReader;

@@ -1,5 +1,6 @@
 package dev.starling.ops.report;
 
+import dev.starling.measure.Spread;
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.MetricsSeries;
@@ -8,7 +9,6 @@ import dev.starling.random.RandomStream;
 import dev.starling.rundir.LearnerRow;
 import dev.starling.rundir.SplitTable;
 import dev.starling.summary.SampleSummary;
-import dev.starling.summary.Spread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -2,10 +2,10 @@ package dev.starling.ops.results;
 
 import dev.starling.federation.PooledCurve;
 import dev.starling.learning.settings.Anneal;
+import dev.starling.measure.Spread;
 import dev.starling.measure.ValidationPoint;
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.summary.Spread;
 import dev.starling.summary.ValidationSummary;
 import java.util.ArrayList;
 import java.util.Comparator;

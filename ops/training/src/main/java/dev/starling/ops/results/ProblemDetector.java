@@ -8,6 +8,7 @@ import static dev.starling.summary.NumberFormats.share;
 
 import dev.starling.data.text.TextCell;
 import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.measure.Spread;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.model.ModelTraits;
 import dev.starling.ops.text.QualityText;
@@ -22,7 +23,6 @@ import dev.starling.summary.EvaluationSet;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Problem;
 import dev.starling.summary.RunSummary;
-import dev.starling.summary.Spread;
 import dev.starling.summary.ValidationSummary;
 import dev.starling.summary.WeightedScore;
 import java.util.ArrayList;

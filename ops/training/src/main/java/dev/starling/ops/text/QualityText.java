@@ -6,10 +6,10 @@ import static dev.starling.summary.NumberFormats.count;
 import static dev.starling.summary.NumberFormats.fixed;
 import static dev.starling.summary.NumberFormats.share;
 
+import dev.starling.measure.Spread;
 import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.FitSummary;
 import dev.starling.summary.RunSummary;
-import dev.starling.summary.Spread;
 import dev.starling.summary.StartSummary;
 import dev.starling.summary.WeightedMetrics;
 import dev.starling.summary.WeightedScore;

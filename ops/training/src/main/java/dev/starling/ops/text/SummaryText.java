@@ -8,6 +8,7 @@ import static dev.starling.summary.NumberFormats.fixed;
 import static dev.starling.summary.NumberFormats.share;
 
 import dev.starling.algorithm.Setting;
+import dev.starling.measure.Spread;
 import dev.starling.summary.CheckpointSummary;
 import dev.starling.summary.ChurnSummary;
 import dev.starling.summary.ConsensusSummary;
@@ -21,7 +22,6 @@ import dev.starling.summary.PrivacySummary;
 import dev.starling.summary.ResumeSummary;
 import dev.starling.summary.RunIdentity;
 import dev.starling.summary.RunSummary;
-import dev.starling.summary.Spread;
 import dev.starling.summary.StagesSummary;
 import dev.starling.summary.UpdateSummary;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.starling.ops.training;
 
 import dev.starling.measure.RunProgress;
+import dev.starling.measure.Spread;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.Clamp;
 import dev.starling.summary.NumberFormats;
-import dev.starling.summary.Spread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -3,6 +3,7 @@ package dev.starling.ops.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.measure.NodeOutages;
+import dev.starling.measure.Spread;
 import dev.starling.summary.AccuracySummary;
 import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.Clamp;
@@ -21,7 +22,6 @@ import dev.starling.summary.ReturnedLearner;
 import dev.starling.summary.ReturnsSummary;
 import dev.starling.summary.RunIdentity;
 import dev.starling.summary.RunSummary;
-import dev.starling.summary.Spread;
 import dev.starling.summary.UnlistedEvents;
 import dev.starling.summary.UpdateSummary;
 import dev.starling.summary.ValidationSummary;

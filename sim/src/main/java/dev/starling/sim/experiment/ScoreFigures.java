@@ -1,11 +1,9 @@
-package dev.starling.sim.trial;
+package dev.starling.sim.experiment;
 
 import dev.starling.measure.LearnerScore;
 import dev.starling.model.Evaluation;
 import dev.starling.model.TorchSpec;
 import dev.starling.run.RunDescription;
-import dev.starling.sim.experiment.LearnerFigure;
-import dev.starling.sim.experiment.ModelMetricFigure;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +14,7 @@ public final class ScoreFigures {
   private ScoreFigures() {}
 
   /** Returns the scores of the learners that have a model, including those that have diverged. */
-  static List<LearnerScore> withModel(List<LearnerScore> scores) {
+  public static List<LearnerScore> withModel(List<LearnerScore> scores) {
     return scores.stream()
         .filter(each -> each.quarantined() || !Double.isNaN(each.loss()))
         .toList();

@@ -1,6 +1,5 @@
-package dev.starling.summary;
+package dev.starling.measure;
 
-import dev.starling.measure.LearnerScore;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
