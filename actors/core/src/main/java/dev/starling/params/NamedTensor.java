@@ -19,7 +19,7 @@ public record NamedTensor(String name, List<Integer> shape, LayerRange range) {
     return new NamedTensor(name, List.of(range.length()), range);
   }
 
-  /** Returns a tensor for each layer, named {@code layer0}, {@code layer1} and so on. */
+  /** Returns a tensor for each layer, named "layer0", "layer1" and so on. */
   public static List<NamedTensor> ofLayers(List<LayerRange> layers) {
     return IntStream.range(0, layers.size())
         .mapToObj(i -> flat("layer" + i, layers.get(i)))
