@@ -26,7 +26,7 @@ PUBLIC = {"starling.join": "_join", "starling.Member": "_member", "starling.Goss
           "starling.Model": "_results"}
 PUBLIC |= {f"starling.{name}": "_algorithms" for name in (
     "Algorithm", "GossipAlgorithm", "AsynchronousAlgorithm", "SynchronousAlgorithm", "AlgorithmContext", "Setting",
-    "Metric")}
+    "Metric", "WeightedMessage")}
 
 
 def signature(name, function):

@@ -312,7 +312,7 @@ final class VirtualNode implements RunHost {
       switch (change.kind()) {
         case START, AWAIT_MODEL -> slot.isPresent = true;
         case SPEED -> slot.speed = change.speed();
-        case LEAVE -> {
+        case LEAVE, CRASH -> {
           slot.isPresent = false;
           slot.updates = 0;
         }

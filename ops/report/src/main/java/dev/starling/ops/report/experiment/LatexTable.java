@@ -107,7 +107,8 @@ final class LatexTable {
 
   private static String escaped(String text) {
     StringBuilder result = new StringBuilder();
-    for (char each : text.toCharArray()) {
+    for (int i = 0; i < text.length(); i++) {
+      char each = text.charAt(i);
       result.append(
           "#$%&_{}".indexOf(each) >= 0
               ? "\\" + each
