@@ -7,7 +7,7 @@ import starling
 torch = pytest.importorskip("torch")
 pytest.importorskip("cloudpickle")
 nn = torch.nn
-pytestmark = pytest.mark.skipif(not torch.cuda.is_available(), reason="needs a GPU")
+pytestmark = pytest.mark.skipif(not torch.cuda.is_available(), reason="platform: needs a GPU")
 
 
 def theta(folder, model, **options):

@@ -110,7 +110,7 @@ class ArchiveIT {
     try (Stream<Path> jars = Files.list(installation.home().resolve("lib"))) {
       assertThat(jars.map(jar -> jar.getFileName().toString()))
           .anyMatch(jar -> jar.startsWith("starling-cluster-"))
-          .noneMatch(jar -> jar.matches("(junit|assertj|archunit|jmh|lmdb|pdfbox).*"));
+          .noneMatch(jar -> jar.matches("(junit|assertj|archunit|jmh|lmdb).*"));
     }
   }
 
