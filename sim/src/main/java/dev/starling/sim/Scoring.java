@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounter;
@@ -37,6 +38,7 @@ final class Scoring {
   private final VirtualCluster cluster;
   private final EvaluatedModels models;
   private final int[] scored;
+  private final DataSet rows;
 
   /**
    * The steps that train on as many samples as an evaluation scores; 0 to evaluate for every row.
@@ -62,10 +64,14 @@ final class Scoring {
     }
     scored = draw(cluster.size(), selectsByRows ? cluster.size() : most, run.seed());
     boolean decidesResult = BestModel.isKeptIn(run) || run.limits().until().isPresent();
-    stepsPerEvaluation =
-        run.measuring().limitsEvaluation() && !decidesResult
-            ? (long) scored.length * assembly.data().validation().size() / run.steps().batch()
-            : 0;
+    boolean isLimited = run.measuring().limitsEvaluation() && !decidesResult;
+    rows = isLimited ? assembly.curvePart() : assembly.data().validation();
+    stepsPerEvaluation = isLimited ? (long) scored.length * rows.size() / run.steps().batch() : 0;
+  }
+
+  /** Returns the validation set, or the sample of it that is evaluated. */
+  DataSet rows() {
+    return rows;
   }
 
   /** Validates the initial models, and from then on each learner as it steps. */
@@ -116,7 +122,7 @@ final class Scoring {
       if (!isDiverged && learner.state() != LearnerState.AWAITING_MODEL) {
         evaluation =
             workspace.evaluate(
-                models.of(learner), assembly.partOf(id, assembly.data().validation()));
+                models.of(learner), assembly.partOf(id, rows));
         disagreement.add(models.of(learner));
         evaluation = cluster.host(id).onEvaluated(evaluation);
       }

@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import java.util.stream.IntStream;
 import dev.starling.baseline.Fingerprint;
 import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
@@ -150,7 +151,7 @@ public final class VirtualRun {
   }
 
   private void evaluate() {
-    DataSet validation = assembly.data().validation();
+    DataSet validation = scoring.rows();
     try (ModelDistance disagreement = newDistance()) {
       ScoredModels scored = scoring.score(disagreement);
       statistics.add(NODE, scored, validation.size());
@@ -245,10 +246,17 @@ public final class VirtualRun {
   private VirtualOutcome outcome(RunEnd exit, ModelDistance disagreement) {
     List<LearnerResult> results = new ArrayList<>();
     TraceHash models = new TraceHash();
+    FinalEvaluation scores = new FinalEvaluation(assembly, workspace, this.models);
+    List<Learner> withModels =
+        IntStream.range(0, run.learners())
+            .mapToObj(cluster::learner)
+            .filter(learner -> learner != null && hasModel(learner))
+            .toList();
+    listener.clockOfAllCores().ifPresent(clock -> scores.computeInParallel(withModels, clock));
     for (int id = 0; id < run.learners(); id++) {
       Learner learner = cluster.learner(id);
       if (learner != null) {
-        LearnerResult result = resultOf(learner);
+        LearnerResult result = resultOf(learner, scores);
         results.add(result);
         models.add(id);
         models.add(result.fingerprint());
@@ -279,6 +287,7 @@ public final class VirtualRun {
             disagreement.rms(),
             RunMeasurements.Host.virtual(cluster.churn()));
     int first = listener.onScored(measured.validation());
+    listener.onPredicted(scores.scores()::predictionsOf);
     results.stream()
         .sorted(Comparator.comparing(result -> result.learner() != first))
         .forEach(result -> listener.onStopped(cluster.learner(result.learner())));
@@ -294,22 +303,20 @@ public final class VirtualRun {
         models.value());
   }
 
-  private LearnerResult resultOf(Learner learner) {
+  private LearnerResult resultOf(Learner learner, FinalEvaluation scores) {
     LearnerState state = cluster.stateBeforeStop(learner.id());
     return new LearnerResult(
         learner.id(),
         Version.count(learner.versions().own()),
         state,
-        evaluate(learner, state, assembly.data().validation()),
-        evaluate(learner, state, assembly.data().test()),
+        hasModel(learner) ? scores.of(learner, assembly.data().validation()) : Evaluation.NONE,
+        hasModel(learner) ? scores.of(learner, assembly.data().test()) : Evaluation.NONE,
         Fingerprint.of(learner.model()),
         StageProtocol.passesOf(learner).map(MicroBatchScheduler::meanDelay).orElse(Double.NaN));
   }
 
-  private Evaluation evaluate(Learner learner, LearnerState state, DataSet part) {
-    return state == LearnerState.AWAITING_MODEL
-        ? Evaluation.NONE
-        : workspace.evaluate(models.of(learner), assembly.partOf(learner.id(), part));
+  private boolean hasModel(Learner learner) {
+    return cluster.stateBeforeStop(learner.id()) != LearnerState.AWAITING_MODEL;
   }
 
   /** Creates the learners of an assembly; they share a workspace, because one thread runs them. */

@@ -1,5 +1,8 @@
 package dev.starling.sim;
 
+import dev.starling.run.FinalScores;
+import org.agrona.concurrent.NanoClock;
+import java.util.Optional;
 import dev.starling.learning.Learner;
 import dev.starling.measure.LastLearners;
 import dev.starling.measure.LearnerScore;
@@ -66,6 +69,17 @@ public interface VirtualRunListener {
   /** Receives the final validation scores, and returns the first learner for {@link #onStopped}. */
   default int onScored(List<LearnerScore> validation) {
     return 0;
+  }
+
+  /** Receives {@link FinalScores#predictionsOf}, which stays valid after the run. */
+  default void onPredicted(IntFunction<float[]> byLearner) {}
+
+  /**
+   * Returns the real time, if the final evaluation may use all cores. Simulations that run side by
+   * side leave it empty.
+   */
+  default Optional<NanoClock> clockOfAllCores() {
+    return Optional.empty();
   }
 
   /** Returns whether to end the run now; polled at each row. */

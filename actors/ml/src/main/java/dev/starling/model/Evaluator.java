@@ -32,6 +32,28 @@ public final class Evaluator {
   }
 
   /**
+   * Like {@link #evaluate}, and keeps what the scores were computed from.
+   *
+   * @param kept receives the target of each sample, and then the predictions, row by row
+   */
+  public static Evaluation evaluate(
+      Model model, ParameterVector theta, DataSet data, Batch batch, float[] kept) {
+    ObjIntConsumer<float[]> keeper =
+        (outputs, first) -> {
+          int width = model.outputs();
+          System.arraycopy(outputs, 0, kept, data.size() + first * width, batch.rows() * width);
+          for (int row = 0; row < batch.rows(); row++) {
+            kept[first + row] = batch.target(row);
+          }
+        };
+    return withMetrics(
+            model,
+            data,
+            () -> accumulate(model, theta, data, batch, ScoreAccumulator.UNWEIGHTED, false, keeper))
+        .evaluation();
+  }
+
+  /**
    * Scores all samples of {@code data}, batch by batch.
    *
    * @param isRanked whether to keep a classifier's predictions, which ROC curves need
@@ -43,14 +65,18 @@ public final class Evaluator {
       Batch batch,
       IntToDoubleFunction weights,
       boolean isRanked) {
-    Supplier<ScoreAccumulator> pass =
-        () -> accumulate(model, theta, data, batch, weights, isRanked);
+    return withMetrics(
+        model, data, () -> accumulate(model, theta, data, batch, weights, isRanked, (_, _) -> {}));
+  }
+
+  private static ScoreAccumulator withMetrics(
+      Model model, DataSet data, Supplier<ScoreAccumulator> pass) {
     return model instanceof TorchModel torch ? torch.withMetrics(data.size(), pass) : pass.get();
   }
 
   /** Returns the loss of {@link #evaluate}, without the work for a module's metrics. */
   static double loss(Model model, ParameterVector theta, DataSet data, Batch batch) {
-    return accumulate(model, theta, data, batch, ScoreAccumulator.UNWEIGHTED, false)
+    return accumulate(model, theta, data, batch, ScoreAccumulator.UNWEIGHTED, false, (_, _) -> {})
         .evaluation()
         .loss();
   }
@@ -61,7 +87,8 @@ public final class Evaluator {
       DataSet data,
       Batch batch,
       IntToDoubleFunction weights,
-      boolean isRanked) {
+      boolean isRanked,
+      ObjIntConsumer<float[]> observer) {
     int rankedRows = isRanked && model.classifies() ? data.size() : 0;
     ScoreAccumulator scores = new ScoreAccumulator(model.outputs(), model.classifies(), rankedRows);
     forEachBatch(
@@ -69,9 +96,14 @@ public final class Evaluator {
         theta,
         data,
         batch,
-        data.hasCustomTask()
-            ? (losses, _) -> scores.addLosses(losses, batch.rows())
-            : (outputs, first) -> scores.add(outputs, batch::target, first, batch.rows(), weights));
+        (outputs, first) -> {
+          if (data.hasCustomTask()) {
+            scores.addLosses(outputs, batch.rows());
+          } else {
+            scores.add(outputs, batch::target, first, batch.rows(), weights);
+          }
+          observer.accept(outputs, first);
+        });
     return scores;
   }
 
@@ -107,39 +139,13 @@ public final class Evaluator {
         });
   }
 
-  /**
-   * Returns the predictions for all samples, row by row.
-   *
-   * @param targets receives the target that came with each sample
-   */
-  public static float[] outputsOf(ModelSpec kind, float[] theta, DataSet data, float[] targets) {
-    return withModel(
-        kind,
-        theta,
-        data,
-        (model, values, batch) -> {
-          int width = model.outputs();
-          float[] all = new float[Math.multiplyExact(data.size(), width)];
-          forEachBatch(
-              model,
-              values,
-              data,
-              batch,
-              (outputs, first) -> {
-                System.arraycopy(outputs, 0, all, first * width, batch.rows() * width);
-                for (int row = 0; row < batch.rows(); row++) {
-                  targets[first + row] = batch.target(row);
-                }
-              });
-          return all;
-        });
-  }
-
-  private interface ModelUse<T> {
+  /** Uses a model, its parameters and a batch, which are valid during the call. */
+  public interface ModelUse<T> {
     T apply(Model model, ParameterVector theta, Batch batch);
   }
 
-  private static <T> T withModel(ModelSpec kind, float[] theta, DataSet data, ModelUse<T> use) {
+  /** Builds a model that fits {@code data}, and frees it after the use. */
+  public static <T> T withModel(ModelSpec kind, float[] theta, DataSet data, ModelUse<T> use) {
     try (Model model = kind.create(data.features(), data.classes(), BATCH_ROWS);
         ParameterVector values = ParameterVector.allocate(theta.length);
         Batch batch = Batch.allocate(BATCH_ROWS, data.features())) {

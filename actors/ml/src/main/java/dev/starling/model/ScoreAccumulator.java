@@ -66,7 +66,7 @@ public final class ScoreAccumulator {
   }
 
   /** Like the above, with the target of each row of {@code outputs}. */
-  void add(
+  public void add(
       float[] outputs,
       IntToDoubleFunction targets,
       int first,
@@ -100,7 +100,7 @@ public final class ScoreAccumulator {
   }
 
   /** Adds rows of a custom task, of which only the loss is known. */
-  void addLosses(float[] losses, int count) {
+  public void addLosses(float[] losses, int count) {
     for (int row = 0; row < count; row++) {
       lossSum += losses[row];
     }

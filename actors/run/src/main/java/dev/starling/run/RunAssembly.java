@@ -406,7 +406,7 @@ public final class RunAssembly {
   /**
    * Returns the rows on which a learner is scored.
    *
-   * @param part the test set, the validation set or {@link #curvePart}
+   * @param part the test set, the validation set, or a sample of that such as {@link #curvePart}
    */
   public DataSet partOf(int learner, DataSet part) {
     if (ownSets.isEmpty()) {
@@ -416,7 +416,7 @@ public final class RunAssembly {
       return ownSets.get().test(learner);
     }
     DataSet validation = ownSets.get().validation(learner);
-    return part.equals(data.validation()) ? validation : validation.sample(MAX_CURVE_SAMPLES);
+    return part.equals(data.validation()) ? validation : validation.sample(part.size());
   }
 
   /** Scores a model that all learners have: on a whole set, or by the mean over their own rows. */

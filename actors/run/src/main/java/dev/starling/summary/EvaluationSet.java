@@ -97,13 +97,20 @@ public final class EvaluationSet {
   /**
    * Evaluates predictions that were made elsewhere.
    *
+   * @param total the scores that came with them, which supply a user's metrics
+   * @param targets those that came with the inputs, since a Dataset may draw them anew
    * @param outputs the predictions for all samples, row by row
    */
-  public ModelScore evaluate(float[] outputs, boolean classifies) {
+  public ModelScore evaluate(Evaluation total, float[] targets, float[] outputs) {
+    boolean classifies = !Double.isNaN(total.accuracy());
     int rankedRows = classifies && isRanked() ? size() : 0;
     ScoreAccumulator scores = new ScoreAccumulator(outputs.length / size(), classifies, rankedRows);
-    scores.add(outputs, samples, 0, size(), ScoreAccumulator.UNWEIGHTED);
-    return scoreOf(scores);
+    if (target.isCustom()) {
+      scores.addLosses(outputs, size());
+    } else {
+      scores.add(outputs, row -> targets[row], 0, size(), ScoreAccumulator.UNWEIGHTED);
+    }
+    return scoreOf(scores).with(total.metrics());
   }
 
   private ModelScore scoreOf(ScoreAccumulator scores) {

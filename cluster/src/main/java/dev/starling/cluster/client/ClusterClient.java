@@ -503,6 +503,18 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
+  /** Fetches a learner's test predictions; empty if its node has none, or has gone. */
+  public float[] readPredictions(RunResult result, int learner) {
+    ActorRef<ReporterMessage> node = result.nodes().get(result.nodeByLearner()[learner]);
+    try {
+      return joinParts(from ->
+          ask(node, to -> new ReporterMessage.ReadPredictions(result.runId(), learner, from, to)));
+    } catch (NodeException gone) {
+      rethrowIfInterrupted(gone);
+      return new float[0];
+    }
+  }
+
   /** Fetches the traffic on each link after {@code run} has ended, from the nodes that respond. */
   public LinkTable readLinks(RunDescription run, RunResult result) {
     LinkGathering gathering = new LinkGathering(RunAssembly.originsOf(run));

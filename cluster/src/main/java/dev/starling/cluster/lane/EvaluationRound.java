@@ -76,11 +76,14 @@ final class EvaluationRound implements Runnable {
     Learner learner = slot.learner();
     // A learner that is still waiting for a model has nothing to evaluate.
     boolean hasModel = !slot.isAwaitingModel();
-    Evaluation evaluation = hasModel ? run.evaluate(learner, part) : Evaluation.NONE;
+    Evaluation evaluation = Evaluation.NONE;
+    if (hasModel) {
+      evaluation = run.hasStopped() ? run.evaluateFinal(learner, part) : run.evaluate(learner, part);
+    }
     boolean hasDiverged = slot.isQuarantined() || evaluation.hasDiverged();
     if (hasModel && !hasDiverged) {
       consensus.add(learner.id(), learner.model());
-      if (run.selectsModelsOn(part)) {
+      if (run.isOfCurve(part)) {
         evaluation = slot.host().onEvaluated(evaluation);
       }
     }

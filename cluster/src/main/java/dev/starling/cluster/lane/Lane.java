@@ -1,5 +1,7 @@
 package dev.starling.cluster.lane;
 
+import dev.starling.run.FinalScores;
+import java.util.Arrays;
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.LearnerLane;
 import dev.starling.actor.LearnerMessage;
@@ -413,6 +415,15 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
       return slot == null || isLost(slot.learner())
           ? null
           : copy(slot.learner().model(), from, most);
+    });
+  }
+
+  /** Copies up to {@code most} values of {@link FinalScores#predictionsOf}. */
+  public CompletionStage<float[]> predictions(int learner, int from, int most) {
+    return ask(() -> {
+      float[] all = run == null ? new float[0] : run.finalScores().predictionsOf(learner);
+      int start = Math.clamp(from, 0, all.length);
+      return Arrays.copyOfRange(all, start, start + Math.min(most, all.length - start));
     });
   }
 

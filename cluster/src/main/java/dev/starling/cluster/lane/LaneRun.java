@@ -1,5 +1,9 @@
 package dev.starling.cluster.lane;
 
+import java.util.function.Supplier;
+import dev.starling.data.DataSplit;
+import dev.starling.baseline.Fingerprint;
+import dev.starling.run.FinalScores;
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.LearnerMessage;
 import dev.starling.actor.StartingState;
@@ -59,6 +63,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   private final LaneClock laneClock;
   private final LaneLog log;
   private final Workspace workspace;
+  private final FinalScores finalScores;
   private final SlotTable slots;
   private final LaneMembership membership;
   private final LaneCheckpoints checkpoints;
@@ -100,6 +105,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     this.log = log;
     this.watch = watch;
     workspace = prepared.assembly().newNodeWorkspace();
+    finalScores = new FinalScores(prepared.assembly());
     slots = new SlotTable(prepared.description().learners(), lanes, laneClock);
     membership = new LaneMembership(slots);
     control = new LaneControl(prepared, prepared.assembly().sentParameters(workspace), slots, log);
@@ -529,18 +535,34 @@ public final class LaneRun implements FrameRun, AutoCloseable {
    * Returns NaN for a pipeline stage, which cannot predict on its own, and if the evaluation fails.
    */
   Evaluation evaluate(Learner learner, DataSet part) {
+    return timed(
+        learner,
+        () -> workspace.evaluate(learner.model(), prepared.assembly().partOf(learner.id(), part)));
+  }
+
+  /** Like {@link #evaluate}, for a model that no longer changes. */
+  Evaluation evaluateFinal(Learner learner, DataSet part) {
+    return timed(
+        learner,
+        () ->
+            finalScores.score(
+                finalScores.passOf(learner.id(), Fingerprint.of(learner.model()), part),
+                workspace,
+                learner::model));
+  }
+
+  FinalScores finalScores() {
+    return finalScores;
+  }
+
+  private Evaluation timed(Learner learner, Supplier<Evaluation> scores) {
     Evaluation[] evaluation = {Evaluation.NONE};
     if (prepared.description().isStaged()) {
       return evaluation[0];
     }
     long before = log.track().turnTo(Occupation.EVALUATE, learner.id(), Span.NOBODY);
     long startNs = clock.nanoTime();
-    evaluating(
-        learner.id(),
-        () ->
-            evaluation[0] =
-                workspace.evaluate(
-                    learner.model(), prepared.assembly().partOf(learner.id(), part)));
+    evaluating(learner.id(), () -> evaluation[0] = scores.get());
     log.spendWithin(LaneCounter.EVALUATION_NS, clock.nanoTime() - startNs);
     log.track().turnBack(before);
     // This may be the run's last event, and another lane may begin the next run first.
@@ -564,9 +586,18 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     return prepared.anneal();
   }
 
-  /** Returns whether an evaluation on {@code part} decides which models early stopping keeps. */
-  boolean selectsModelsOn(DataSet part) {
-    return part.equals(prepared.assembly().curvePart());
+  /** Returns whether the rows are those of the learning curve, by which early stopping selects. */
+  boolean isOfCurve(DataSet part) {
+    return part.equals(prepared.assembly().curvePart()) || !isWholeSet(part);
+  }
+
+  private boolean isWholeSet(DataSet part) {
+    DataSplit data = prepared.assembly().data();
+    return part.equals(data.validation()) || part.equals(data.test());
+  }
+
+  boolean hasStopped() {
+    return stopped;
   }
 
   @Override

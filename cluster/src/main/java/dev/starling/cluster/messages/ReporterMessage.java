@@ -127,6 +127,10 @@ public interface ReporterMessage extends ControlMessage {
   record ReadModel(String runId, int learner, int from, ActorRef<ModelPart> replyTo)
       implements ReporterMessage {}
 
+  /** Like {@link ReadModel}, for the learner's test predictions, which only its lane keeps. */
+  record ReadPredictions(String runId, int learner, int from, ActorRef<ModelPart> replyTo)
+      implements ReporterMessage {}
+
   /** Requests a page of link statistics, starting at link {@code from}. */
   record ReadLinks(String runId, long from, ActorRef<LinksRead> replyTo)
       implements ReporterMessage {}

@@ -221,6 +221,16 @@ public final class ClusterNode implements AutoCloseable {
     }
   }
 
+  /** Returns a learner's test predictions after a run has ended; empty if they were not kept. */
+  public float[] readPredictions(int learner) {
+    return lanes.all().stream()
+        .map(lane -> lane.predictions(learner, 0, Integer.MAX_VALUE).toCompletableFuture())
+        .map(values -> values.orTimeout(MAX_READ_MINUTES, TimeUnit.MINUTES).join())
+        .filter(values -> values.length > 0)
+        .findAny()
+        .orElse(new float[0]);
+  }
+
   /**
    * Returns the traffic on each link of this node's learners, after a run has ended; empty if
    * nothing was measured.

@@ -7,7 +7,7 @@ package dev.starling.cluster.reporter;
  * for. Used by one thread.
  */
 final class EvaluationBudget {
-  private static final int LANE_TIME_PER_EVALUATION_TIME = 20;
+  static final int LANE_TIME_PER_EVALUATION_TIME = 20;
 
   private final long startNs;
   private long spentNs;
@@ -21,10 +21,13 @@ final class EvaluationBudget {
    * Records the end of an evaluation.
    *
    * @param totalNs the longest time that one lane has spent on evaluations since the start
+   * @return the duration of this evaluation
    */
-  void onEvaluated(long totalNs) {
-    expectedNs = spentNs == 0 ? 0 : totalNs - spentNs;
+  long onEvaluated(long totalNs) {
+    long costNs = totalNs - spentNs;
+    expectedNs = spentNs == 0 ? 0 : costNs;
     spentNs = totalNs;
+    return costNs;
   }
 
   /** Returns whether an evaluation that begins now would end within the budget. */

@@ -567,6 +567,17 @@ final class LaneHost implements RunHost {
                         : new ModelPart(learner, read.from(), values)));
   }
 
+  void onReadPredictions(ReporterMessage.ReadPredictions read) {
+    if (!areOnLanes(read.runId())) {
+      read.replyTo().tell(ModelPart.none(read.learner()));
+      return;
+    }
+    node.laneOf(read.learner())
+        .predictions(read.learner(), read.from(), ModelPart.MAX_PARAMETERS)
+        .thenAccept(
+            values -> read.replyTo().tell(new ModelPart(read.learner(), read.from(), values)));
+  }
+
   private void giveUp(Throwable fault) {
     if (ErrorLine.unwrapped(fault) instanceof CancellationException) {
       return;

@@ -76,6 +76,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
       case ReporterMessage.Advanced advanced -> host.onAdvanced(advanced);
       case ReporterMessage.ReadLinks read -> host.onReadLinks(read);
       case ReporterMessage.ReadModel read -> host.onReadModel(read);
+      case ReporterMessage.ReadPredictions read -> host.onReadPredictions(read);
       case ReporterMessage.CurvePoint point -> host.onCurvePoint(point);
       case ReporterMessage.ReadStored read -> node.results().answer(read);
       case ReporterMessage.Release release -> node.results().release(release);

@@ -1,5 +1,9 @@
 package dev.starling.cluster.reporter;
 
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.model.TorchSpec;
+import dev.starling.run.RunDescription;
+import dev.starling.data.DataSet;
 import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.LaneSnapshot;
 import dev.starling.cluster.lane.PreparedRun;
@@ -16,12 +20,20 @@ import java.util.function.Consumer;
  * reporter.
  */
 final class PeriodicReports {
+  /** A training step costs about three forward passes. */
+  private static final int PASSES_PER_STEP = 3;
+
   private final NodeContext node;
   private final RunTasks tasks;
   private final PreparedRun run;
   private final NodeAccumulator accumulator;
   private final Consumer<CoordinatorMessage> coordinator;
   private final EvaluationBudget budget;
+
+  /** Null if every evaluation needs all rows of the curve. */
+  private final CurveSample sample;
+
+  private DataSet rows;
   private long intervals;
   private boolean scoring;
   private boolean isOver;
@@ -38,6 +50,14 @@ final class PeriodicReports {
     this.accumulator = accumulator;
     this.coordinator = coordinator;
     budget = new EvaluationBudget(node.clock().nanoTime());
+    rows = run.assembly().curvePart();
+    RunDescription described = run.description();
+    // A user's metric may be undefined on a few rows, as the ROC AUC is without some class.
+    boolean maySample =
+        described.measuring().limitsEvaluation()
+            && !described.limits().stopsEarly()
+            && TorchSpec.metricsOf(described.model()).isEmpty();
+    sample = maySample ? new CurveSample(rows.size(), node.clock().nanoTime()) : null;
   }
 
   /** Evaluates and reports; call once per interval. */
@@ -47,12 +67,42 @@ final class PeriodicReports {
     if (isLimited && !stopsByScores && !isDue(++intervals)) {
       return;
     }
-    if (scoring || (isLimited && !budget.allows(node.clock().nanoTime()))) {
+    long nowNs = node.clock().nanoTime();
+    boolean isAllowed =
+        !isLimited || budget.allows(nowNs) || (sample != null && sample.isOverdue(nowNs));
+    if (scoring || !isAllowed) {
       tasks.whenDone(node.onEachLane(Lane::snapshot), this::report);
       return;
     }
     scoring = true;
-    tasks.whenDone(node.score(run.assembly().curvePart(), () -> {}), this::onScores);
+    if (sample == null || sample.hasEstimate()) {
+      evaluate();
+    } else {
+      tasks.whenDone(node.onEachLane(Lane::snapshot), this::estimateFromSteps);
+    }
+  }
+
+  private void estimateFromSteps(List<LaneSnapshot> lanes) {
+    int batch = run.description().steps().batch();
+    sample.expect(
+        lanes.stream()
+            .mapToDouble(lane ->
+                (double) lane.totals().get(LaneCounter.STEP_NS)
+                    * lane.updates().size()
+                    / Math.max(1, lane.totals().get(LearnerCounter.STEPS))
+                    / (PASSES_PER_STEP * batch))
+            .max()
+            .orElse(0));
+    evaluate();
+  }
+
+  private void evaluate() {
+    if (sample != null && sample.rows() != rows.size()) {
+      rows = run.assembly().curvePart().sample(sample.rows());
+    }
+    if (!isOver) {
+      tasks.whenDone(node.score(rows, () -> {}), this::onScores);
+    }
   }
 
   /**
@@ -76,7 +126,7 @@ final class PeriodicReports {
               tasks.runId(),
               node.name(),
               scores.scores(),
-              run.assembly().curvePart().size(),
+              rows.size(),
               scores.consensus()));
       tasks.whenDone(node.onEachLane(Lane::snapshot), this::endEvaluation);
     }
@@ -84,13 +134,16 @@ final class PeriodicReports {
 
   private void endEvaluation(List<LaneSnapshot> lanes) {
     scoring = false;
-    budget.onEvaluated(
+    long costNs = budget.onEvaluated(
         lanes.stream()
             .mapToLong(lane ->
                 lane.totals().get(LaneCounter.EVALUATION_NS)
                     - lane.totals().get(LaneCounter.VALIDATION_NS))
             .max()
             .orElse(0));
+    if (sample != null) {
+      sample.onEvaluated(costNs, node.clock().nanoTime());
+    }
     report(lanes);
   }
 

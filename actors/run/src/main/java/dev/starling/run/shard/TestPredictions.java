@@ -1,5 +1,8 @@
 package dev.starling.run.shard;
 
+import dev.starling.model.Evaluator;
+import dev.starling.model.ModelSpec;
+import java.util.Arrays;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.SourceSpec;
@@ -20,13 +23,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One model's outputs for the test rows of a sharded table, which no machine holds.
+ * One model's outputs for the test rows, made where the model or the rows are.
  *
  * @param total the loss and accuracy over all test rows
- * @param rows the outputs as features, with the targets; every k-th row if there would be more than
- *     5 million values
+ * @param targets one for each row; of every k-th row, if there would be more than 5 million values
+ * @param outputs those of the same rows, row by row
  */
-public record TestPredictions(Evaluation total, DataSet rows, boolean classifies) {
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public record TestPredictions(Evaluation total, float[] targets, float[] outputs) {
   private static final long MAX_VALUES = 5_000_000;
   private static final int BATCH_ROWS = 256;
 
@@ -34,6 +38,37 @@ public record TestPredictions(Evaluation total, DataSet rows, boolean classifies
    * A chunk's result starts with its rows, their total loss, and the number predicted correctly.
    */
   private static final int HEADER_BYTES = 3 * Double.BYTES;
+
+  /** Returns the number of values that {@link Evaluator} keeps of a set; at least one per row. */
+  public static long valuesOf(DataSet rows, int outputs) {
+    return rows.size() * (outputs + 1L);
+  }
+
+  /** Returns whether the predictions for all rows of a set are few enough to be kept. */
+  public static boolean isComplete(DataSet rows) {
+    return valuesOf(rows, Math.max(1, rows.classes())) <= MAX_VALUES;
+  }
+
+  /**
+   * @param kept see {@link Evaluator#evaluate(Model, ParameterVector, DataSet, Batch, float[])}
+   */
+  public static TestPredictions of(Evaluation total, int rows, float[] kept) {
+    return new TestPredictions(
+        total, Arrays.copyOf(kept, rows), Arrays.copyOfRange(kept, rows, kept.length));
+  }
+
+  /** Predicts a set in this process. Unless it {@link #isComplete}, the total is a sample's. */
+  public static TestPredictions of(ModelSpec kind, float[] theta, DataSet test) {
+    DataSet rows = test.sample((int) (MAX_VALUES / (Math.max(1, test.classes()) + 1)));
+    return Evaluator.withModel(
+        kind,
+        theta,
+        rows,
+        (model, values, batch) -> {
+          float[] kept = new float[(int) valuesOf(rows, model.outputs())];
+          return of(Evaluator.evaluate(model, values, rows, batch, kept), rows.size(), kept);
+        });
+  }
 
   /** Has each test row scored once, by one of the workers. */
   public static TestPredictions collect(
@@ -65,14 +100,9 @@ public record TestPredictions(Evaluation total, DataSet rows, boolean classifies
         }
       }
       return new TestPredictions(
-          new Evaluation(loss / samples, correct / samples, (int) samples),
-          new DataSet(
-              "the predictions",
-              width,
-              schema.target().classes().size(),
-              outputs.array(),
-              targets.array()),
-          model.classifies());
+          new Evaluation(loss / samples, model.classifies() ? correct / samples : Double.NaN, (int) samples),
+          targets.array(),
+          outputs.array());
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.starling.ops.results;
 
+import dev.starling.model.Evaluation;
+import dev.starling.run.RunAssembly;
 import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.measure.LearnerScore;
@@ -33,7 +35,21 @@ public record Outcome(
     String stoppedBy,
     String failure) {
 
-  /** Returns a copy with the saved model's predictions for the test set of a sharded table. */
+  /**
+   * Adds what a learner's host has kept of the test predictions of the saved model.
+   *
+   * @return empty if it has kept nothing
+   */
+  public Optional<Outcome> withPredictions(RunAssembly assembly, int learner, float[] kept) {
+    int rows = assembly.data().test().size();
+    return measured.test().stream()
+        .filter(score -> score.learner() == learner && kept.length > 0)
+        .map(score -> new Evaluation(score.loss(), score.accuracy(), rows, score.metrics()))
+        .map(total -> with(TestPredictions.of(total, rows, kept)))
+        .findAny();
+  }
+
+  /** Returns a copy with the saved model's predictions for the test set. */
   public Outcome with(TestPredictions ofSavedModel) {
     return new Outcome(measured, hashes, draws, Optional.of(ofSavedModel), stoppedBy, failure);
   }

@@ -18,8 +18,6 @@ import java.util.stream.IntStream;
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record RowPredictions(float[] targets, float[] outputs) {
-  private static final int MAX_OUTPUTS = 5_000_000;
-
   public RowPredictions {
     if (targets.length == 0 || outputs.length == 0 || outputs.length % targets.length != 0) {
       throw new IllegalArgumentException(
@@ -27,26 +25,13 @@ public record RowPredictions(float[] targets, float[] outputs) {
     }
   }
 
-  /** Predicts all rows, or evenly spaced ones if there would be over five million outputs. */
+  /** Predicts all rows, or evenly spaced ones if there would be over five million values. */
   public static RowPredictions of(ModelSpec kind, float[] theta, DataSet samples) {
-    int[] rows = new int[Math.min(samples.size(), MAX_OUTPUTS / Math.max(1, samples.classes()))];
-    Arrays.setAll(rows, row -> (int) ((long) row * samples.size() / rows.length));
-    DataSet shown = rows.length == samples.size() ? samples : samples.subset(rows);
-    float[] targets = new float[shown.size()];
-    return new RowPredictions(targets, Evaluator.outputsOf(kind, theta, shown, targets));
+    return of(TestPredictions.of(kind, theta, samples));
   }
 
-  /** Returns the predictions that the nodes made for a sharded table. */
-  static RowPredictions of(TestPredictions collected) {
-    return new RowPredictions(targetsOf(collected.rows()), collected.rows().featureArray());
-  }
-
-  private static float[] targetsOf(DataSet rows) {
-    float[] targets = new float[rows.size()];
-    for (int row = 0; row < targets.length; row++) {
-      targets[row] = rows.target(row);
-    }
-    return targets;
+  static RowPredictions of(TestPredictions made) {
+    return new RowPredictions(made.targets(), made.outputs());
   }
 
   /** Returns the ROC curve of a class against the rest. */

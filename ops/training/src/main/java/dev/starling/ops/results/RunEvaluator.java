@@ -72,6 +72,9 @@ public final class RunEvaluator {
   /** The test score of the saved model; null if there is none. */
   private ModelScore score;
 
+  /** Those of the saved model; null if there is none. */
+  private TestPredictions predictions;
+
   private Optional<Problem> silentLinks = Optional.empty();
 
   /** Creates the evaluator, which keeps a reference to the data of {@code assembly}. */
@@ -186,12 +189,7 @@ public final class RunEvaluator {
     if (hasModel(directory, outcome)) {
       model = Optional.of(directory.model());
       float[] theta = NpyFile.read(directory.model());
-      ModelScore test =
-          outcome
-              .predictions()
-              .filter(any -> !isStartRestored)
-              .map(this::adopt)
-              .orElseGet(() -> evaluationSet.evaluate(kind, theta));
+      ModelScore test = scoreOnTestSet(theta, outcome.predictions().filter(_ -> !isStartRestored));
       score = test;
       classes = test.classes();
       metrics = test.metrics();
@@ -211,12 +209,21 @@ public final class RunEvaluator {
   }
 
   /**
-   * Replaces the sample of a sharded table's test set by the predictions for all of it, and scores
-   * them.
+   * @param made the predictions, if the learner's host has kept them. Those for a sharded table
+   *     replace this process's sample of the test set.
    */
-  private ModelScore adopt(TestPredictions predictions) {
-    evaluationSet = new EvaluationSet(predictions.rows(), evaluationSet.target());
-    return evaluationSet.evaluate(predictions.rows().featureArray(), predictions.classifies());
+  private ModelScore scoreOnTestSet(float[] theta, Optional<TestPredictions> made) {
+    DataSet test = assembly.data().test();
+    predictions = made.orElseGet(() -> TestPredictions.of(kind, theta, test));
+    if (made.isEmpty() && !TestPredictions.isComplete(test)) {
+      return evaluationSet.evaluate(kind, theta);
+    }
+    float[] targets = predictions.targets();
+    if (made.isPresent() && assembly.shards().isPresent()) {
+      DataSet rows = new DataSet("the test set", 1, test.classes(), targets, targets);
+      evaluationSet = new EvaluationSet(rows, evaluationSet.target());
+    }
+    return evaluationSet.evaluate(predictions.total(), targets, predictions.outputs());
   }
 
   private static Optional<Problem> diagnoseLinks(RunMeasurements measured, float[] theta) {
@@ -286,7 +293,7 @@ public final class RunEvaluator {
   /** Returns the model's part of the report; null if no model was saved. */
   ModelReport report(
       RunDirectory directory, Outcome outcome, RunSummary summary, List<MetricsRow> rows) {
-    return score == null ? null : report.of(directory, score, outcome, summary, rows);
+    return score == null ? null : report.of(directory, score, predictions, outcome, summary, rows);
   }
 
   /** Returns the summary with the sections that need the test set, and with its problems. */

@@ -1,5 +1,7 @@
 package dev.starling.ops.results;
 
+import dev.starling.data.DataSet;
+import dev.starling.run.shard.TestPredictions;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.predict.ColumnImportances;
 import dev.starling.ops.predict.PermutationImportance;
@@ -20,6 +22,9 @@ import org.agrona.concurrent.NanoClock;
 final class SavedModelReport {
   /** A training step costs about three forward passes. */
   private static final int PASSES_PER_STEP = 3;
+
+  /** If passes over so few rows take too long, a pass over all of them need not be timed. */
+  private static final int PROBE_ROWS = 32;
 
   private final RunAssembly assembly;
   private final RunDescription run;
@@ -42,6 +47,7 @@ final class SavedModelReport {
   ModelReport of(
       RunDirectory directory,
       ModelScore test,
+      TestPredictions predictions,
       Outcome outcome,
       RunSummary summary,
       List<MetricsRow> rows) {
@@ -68,14 +74,7 @@ final class SavedModelReport {
     }
     float[] theta = NpyFile.read(directory.model());
     if (test.classes() != null || test.rmse() != null) {
-      report =
-          report.withPredictions(
-              outcome
-                  .predictions()
-                  .filter(any -> !isStartSaved)
-                  .map(RowPredictions::of)
-                  .orElseGet(
-                      () -> RowPredictions.of(assembly.model(), theta, assembly.data().test())));
+      report = report.withPredictions(RowPredictions.of(predictions));
     }
     if (assembly.data().test().dataset() != null) {
       return report; // Its samples have no columns.
@@ -109,16 +108,23 @@ final class SavedModelReport {
    * so that its report depends only on its seed.
    */
   private ColumnImportances importances(float[] theta, boolean isRealTime, RunSummary summary) {
-    try (PermutationImportance importance =
-        new PermutationImportance(
-            assembly.model(),
-            theta,
-            assembly.data().schema(),
-            assembly.data().test(),
-            PermutationImportance.SEED)) {
+    DataSet test = assembly.data().test();
+    if (isRealTime && test.size() > PROBE_ROWS) {
+      try (PermutationImportance probe = importanceOn(test.sample(PROBE_ROWS), theta)) {
+        if (!hasTimeFor(probe)) {
+          return null;
+        }
+      }
+    }
+    try (PermutationImportance importance = importanceOn(test, theta)) {
       boolean isAffordable = isRealTime ? hasTimeFor(importance) : hasWorkFor(importance, summary);
       return isAffordable ? importance.measure() : null;
     }
+  }
+
+  private PermutationImportance importanceOn(DataSet rows, float[] theta) {
+    return new PermutationImportance(
+        assembly.model(), theta, assembly.data().schema(), rows, PermutationImportance.SEED);
   }
 
   private boolean hasTimeFor(PermutationImportance importance) {

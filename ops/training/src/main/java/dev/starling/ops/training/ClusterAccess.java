@@ -1,5 +1,6 @@
 package dev.starling.ops.training;
 
+import dev.starling.run.FinalScores;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
@@ -30,6 +31,9 @@ interface ClusterAccess {
 
   /** Passes each learner's model to {@code models}. Call after the run has finished. */
   void readModels(RunResult result, LearnerModels models);
+
+  /** Returns {@link FinalScores#predictionsOf} a learner whose model has been read. */
+  float[] readPredictions(RunResult result, int learner);
 
   /**
    * Lets a long-running cluster delete the results of a run, once its models are written.

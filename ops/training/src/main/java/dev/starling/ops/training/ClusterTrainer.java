@@ -153,6 +153,11 @@ public record ClusterTrainer(
     }
 
     @Override
+    public float[] readPredictions(RunResult result, int learner) {
+      return node.readPredictions(learner);
+    }
+
+    @Override
     public void readModels(RunResult result, LearnerModels models) {
       int first = models.expect(result.validation());
       node.readLearners(learner -> {

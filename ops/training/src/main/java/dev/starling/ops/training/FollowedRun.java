@@ -134,7 +134,8 @@ final class FollowedRun implements AutoCloseable {
     }
     rows.accept(lastRow(scored));
     LinkTable links = place.readLinks(run, result);
-    finished.accept(Outcome.of(run, scored, links));
+    Outcome outcome = Outcome.of(run, scored, links);
+    finished.accept(outcome);
     if (!run.isStaged()) {
       place.readModels(result, models);
     }
@@ -145,6 +146,11 @@ final class FollowedRun implements AutoCloseable {
               learner -> scoreAllRows(assembly, learner, directory, place.tableWorkers(result)))
           .ifPresent(all ->
               finished.accept(Outcome.of(run, all.in(result), links).with(all.predictions())));
+    } else if (!run.isStaged()) {
+      saved
+          .flatMap(learner ->
+              outcome.withPredictions(assembly, learner, place.readPredictions(result, learner)))
+          .ifPresent(finished);
     }
     release(place, run, result, models, console);
   }

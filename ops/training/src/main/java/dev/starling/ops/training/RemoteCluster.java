@@ -40,6 +40,11 @@ record RemoteCluster(ClusterClient client) implements ClusterAccess {
   }
 
   @Override
+  public float[] readPredictions(RunResult result, int learner) {
+    return client.readPredictions(result, learner);
+  }
+
+  @Override
   public TableWorkers tableWorkers(RunResult result) {
     return client.tableWorkers(
         result.nodes().stream().map(node -> NodeAddress.text(node.path().address())));

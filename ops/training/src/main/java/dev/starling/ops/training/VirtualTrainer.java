@@ -1,5 +1,7 @@
 package dev.starling.ops.training;
 
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Optional;
 import dev.starling.learning.Learner;
 import dev.starling.measure.LastLearners;
 import dev.starling.measure.LearnerScore;
@@ -44,6 +46,7 @@ public record VirtualTrainer(
       RunAssembly assembly, RunDirectory directory, RunObserver rows, Consumer<Outcome> finished) {
     LearnerModels models = new LearnerModels(directory, request.run().stages());
     SaveBudget budget = new SaveBudget();
+    AtomicReference<IntFunction<float[]>> predictions = new AtomicReference<>();
     LatestModels latest =
         new LatestModels(
             directory,
@@ -103,14 +106,27 @@ public record VirtualTrainer(
                 }
 
                 @Override
+                public void onPredicted(IntFunction<float[]> byLearner) {
+                  predictions.set(byLearner);
+                }
+
+                @Override
+                public Optional<NanoClock> clockOfAllCores() {
+                  return Optional.of(clock);
+                }
+
+                @Override
                 public boolean isInterrupted() {
                   return interruption.isRequested();
                 }
               });
-      finished.accept(Outcome.of(outcome));
-      boolean hasModel =
-          models.finish(outcome.measured().validation(), request.average()).isPresent();
-      latest.removeOutdated(models.missing(request.run().learners()), hasModel);
+      Outcome ended = Outcome.of(outcome);
+      finished.accept(ended);
+      Optional<Integer> saved = models.finish(outcome.measured().validation(), request.average());
+      latest.removeOutdated(models.missing(request.run().learners()), saved.isPresent());
+      saved
+          .flatMap(learner -> ended.withPredictions(assembly, learner, predictions.get().apply(learner)))
+          .ifPresent(finished);
     }
   }
 
