@@ -28,10 +28,12 @@ final class FinalEvaluation {
   private final RunAssembly assembly;
   private final Workspace workspace;
   private final EvaluatedModels models;
+  private final DataSet validation;
   private final FinalScores scores;
   private final Map<Integer, Long> fingerprints = new HashMap<>();
 
-  FinalEvaluation(RunAssembly assembly, Workspace workspace, EvaluatedModels models) {
+  FinalEvaluation(RunAssembly assembly, Workspace workspace, EvaluatedModels models, DataSet validation) {
+    this.validation = validation;
     this.assembly = assembly;
     this.workspace = workspace;
     this.models = models;
@@ -62,11 +64,11 @@ final class FinalEvaluation {
       return;
     }
     Map<FinalScores.Pass, Learner> passes = new LinkedHashMap<>();
-    for (DataSet part : List.of(assembly.data().test(), assembly.data().validation())) {
+    for (DataSet part : List.of(assembly.data().test(), validation)) {
       learners.forEach(learner -> passes.putIfAbsent(passOf(learner, part), learner));
     }
     long startNs = clock.nanoTime();
-    int firstRows = of(learners.getFirst(), assembly.data().validation()).samples();
+    int firstRows = of(learners.getFirst(), validation).samples();
     double nsPerRow = (double) (clock.nanoTime() - startNs) / Math.max(1, firstRows);
     long rows = passes.keySet().stream().mapToLong(pass -> pass.rows().size()).sum() - firstRows;
     if (rows * nsPerRow >= MIN_PARALLEL_NS) {

@@ -246,7 +246,7 @@ public final class VirtualRun {
   private VirtualOutcome outcome(RunEnd exit, ModelDistance disagreement) {
     List<LearnerResult> results = new ArrayList<>();
     TraceHash models = new TraceHash();
-    FinalEvaluation scores = new FinalEvaluation(assembly, workspace, this.models);
+    FinalEvaluation scores = new FinalEvaluation(assembly, workspace, this.models, finalValidationRows());
     List<Learner> withModels =
         IntStream.range(0, run.learners())
             .mapToObj(cluster::learner)
@@ -309,10 +309,14 @@ public final class VirtualRun {
         learner.id(),
         Version.count(learner.versions().own()),
         state,
-        hasModel(learner) ? scores.of(learner, assembly.data().validation()) : Evaluation.NONE,
+        hasModel(learner) ? scores.of(learner, finalValidationRows()) : Evaluation.NONE,
         hasModel(learner) ? scores.of(learner, assembly.data().test()) : Evaluation.NONE,
         Fingerprint.of(learner.model()),
         StageProtocol.passesOf(learner).map(MicroBatchScheduler::meanDelay).orElse(Double.NaN));
+  }
+
+  private DataSet finalValidationRows() {
+    return listener.needsWholeValidationSet() ? assembly.data().validation() : assembly.curvePart();
   }
 
   private boolean hasModel(Learner learner) {

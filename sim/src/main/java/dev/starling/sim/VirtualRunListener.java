@@ -74,6 +74,11 @@ public interface VirtualRunListener {
   /** Receives {@link FinalScores#predictionsOf}, which stays valid after the run. */
   default void onPredicted(IntFunction<float[]> byLearner) {}
 
+  /** Returns false if the final validation scores only rank the learners, which a sample can do. */
+  default boolean needsWholeValidationSet() {
+    return true;
+  }
+
   /**
    * Returns the real time, if the final evaluation may use all cores. Simulations that run side by
    * side leave it empty.

@@ -77,6 +77,18 @@ public final class BaselineRunner {
         0);
   }
 
+  /**
+   * Returns the work of the busiest thread, in trained samples. An evaluated sample counts as a
+   * third of one.
+   */
+  public static double longestThreadSamples(RunAssembly assembly, long[] updates, int threads) {
+    double trained =
+        (double) LongStream.of(updates).sum() * LocalOnlyBaseline.gradientsPerUpdate(assembly);
+    double evaluated = (assembly.data().test().size() + assembly.data().validation().size()) / 3.0;
+    double all = 2 * trained + (updates.length + 1) * evaluated;
+    return Math.max(trained + evaluated, all / Math.min(threads, updates.length + 1));
+  }
+
   private static void requireUpdates(RunAssembly assembly, long[] updates) {
     int learners = assembly.description().learners();
     Check.argument(

@@ -34,7 +34,7 @@ public final class FinalScores {
   /**
    * Returns the pass that gives a learner's score.
    *
-   * @param part the validation or the test set
+   * @param part see {@link RunAssembly#partOf}
    */
   public Pass passOf(int learner, long fingerprint, DataSet part) {
     fingerprints.put(learner, fingerprint);

@@ -588,12 +588,8 @@ public final class LaneRun implements FrameRun, AutoCloseable {
 
   /** Returns whether the rows are those of the learning curve, by which early stopping selects. */
   boolean isOfCurve(DataSet part) {
-    return part.equals(prepared.assembly().curvePart()) || !isWholeSet(part);
-  }
-
-  private boolean isWholeSet(DataSet part) {
-    DataSplit data = prepared.assembly().data();
-    return part.equals(data.validation()) || part.equals(data.test());
+    return part.equals(prepared.assembly().curvePart())
+        || !part.equals(prepared.assembly().data().test());
   }
 
   boolean hasStopped() {

@@ -131,8 +131,9 @@ final class RunShutdown {
   private void score(Stopped stopped) {
     NodeMemory taken = stopped.memory().since(memoryBefore);
     NodeReport report = accumulator.report(stopped.lanes(), stopNs, false, taken);
+    // These scores only rank the learners, for which the curve's rows suffice.
     CompletionStage<ScoredModels> validation =
-        node.score(run.assembly().data().validation(), scores::incrementAndGet);
+        node.score(run.assembly().curvePart(), scores::incrementAndGet);
     CompletionStage<ScoredModels> test =
         node.score(run.assembly().data().test(), scores::incrementAndGet);
     tasks.whenDone(

@@ -35,6 +35,7 @@ final class BaselineStep {
   private static final String WHAT = "training the centralised and local-only baselines";
   private static final long LINE_NANOS = 5_000_000_000L;
   private static final int PERCENT = 100;
+  private static final double LONG_SECONDS = 45;
   private static final long MIN_LIMIT_PER_LEARNER = 2000;
   private static final long LIMIT_IN_ALL = 32_000;
 
@@ -47,9 +48,14 @@ final class BaselineStep {
   private final TrainRequest request;
   private final Console console;
   private final RunDisplay page;
+  private final double nsPerSample;
   private long lastLineNs;
 
-  BaselineStep(TrainRequest request, Console console, RunDisplay page) {
+  /**
+   * @param nsPerSample the time that the run took to train on one sample, on one thread
+   */
+  BaselineStep(TrainRequest request, Console console, RunDisplay page, double nsPerSample) {
+    this.nsPerSample = nsPerSample;
     this.request = request;
     this.console = console;
     this.page = page;
@@ -153,7 +159,9 @@ final class BaselineStep {
     lastLineNs = SystemNanoClock.INSTANCE.nanoTime();
     page.enter(WHAT, "Skip the baselines");
     if (!request.quiet()) {
-      console.people().println(WHAT + "; Ctrl-C skips them");
+      double expectedSeconds =
+          BaselineRunner.longestThreadSamples(assembly, updates, threads) * nsPerSample / 1e9;
+      console.people().println(WHAT + duration(expectedSeconds) + "; Ctrl-C skips them");
     }
     try (WorkProgress view = WorkProgress.on(console, "comparing", request.quiet())) {
       return BaselineRunner.run(
@@ -167,6 +175,12 @@ final class BaselineStep {
             tell(share);
           });
     }
+  }
+
+  static String duration(double seconds) {
+    return seconds >= LONG_SECONDS
+        ? ", which takes about %d min".formatted(Math.max(1, Math.round(seconds / 60)))
+        : "";
   }
 
   /** Prints a periodic progress line if there is no terminal for a progress bar. */

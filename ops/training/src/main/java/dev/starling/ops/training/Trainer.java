@@ -19,8 +19,8 @@ public interface Trainer {
    * @param directory receives the models
    * @param rows receives progress, on the calling thread
    * @param finished receives the outcome on the calling thread, before anything else is written or
-   *     closed, so that the metrics survive a failure of those steps; for a sharded table, once
-   *     more with the scores on all test rows
+   *     closed, so that the metrics survive a failure of those steps; once more with the saved
+   *     model's test predictions, if the hosts have them
    * @throws RunFailedException if there is no result
    */
   void train(

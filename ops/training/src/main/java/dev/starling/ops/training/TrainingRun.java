@@ -1,5 +1,9 @@
 package dev.starling.ops.training;
 
+import org.agrona.concurrent.SystemNanoClock;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.LaneCounter;
+import dev.starling.measure.CounterTotals;
 import dev.starling.baseline.Baselines;
 import dev.starling.config.RunCommand;
 import dev.starling.data.DataException;
@@ -81,6 +85,11 @@ public final class TrainingRun {
 
   private String clusterOptions = "--cluster HOST";
   private boolean detaches;
+
+  /** The real times of the first and the last row of metrics. */
+  private long firstRowNs;
+
+  private long lastRowNs;
 
   /**
    * @param display opened once the data have been read, and closed when the run is over
@@ -251,7 +260,7 @@ public final class TrainingRun {
     page.enter("evaluating the model");
     evaluator.evaluateSavedModel(directory, outcome);
     Baselines bounds =
-        new BaselineStep(request, console, page).run(assembly, outcome, interruption);
+        new BaselineStep(request, console, page, nsPerSample()).run(assembly, outcome, interruption);
     interruption.note();
     page.enter("writing the report");
     results.writeSummary(bounds);
@@ -274,6 +283,16 @@ public final class TrainingRun {
     }
     // Skipping the baselines on the live page does not count as an interruption.
     return exitCode(isStopped || (interruption.isRequested() && !page.hasStopped()));
+  }
+
+  /** A simulation has no time of its steps, but runs on one thread. */
+  private double nsPerSample() {
+    CounterTotals totals = outcome.measured().last().totals();
+    long spentNs =
+        trainer instanceof VirtualTrainer
+            ? lastRowNs - firstRowNs
+            : totals.get(LaneCounter.STEP_NS);
+    return (double) spentNs / Math.max(1, totals.get(LearnerCounter.STEPS)) / run.steps().batch();
   }
 
   /** Writes the results that need none of the run's code, which might fail or hang again. */
@@ -519,6 +538,8 @@ public final class TrainingRun {
               (begun == null ? Optional.of(row) : begun.following(row).filter(this::isNew))
                   .ifPresent(whole -> {
                     metrics.append(whole);
+                    lastRowNs = SystemNanoClock.INSTANCE.nanoTime();
+                    firstRowNs = rows.isEmpty() ? lastRowNs : firstRowNs;
                     rows.add(whole);
                     evaluations.accept(whole);
                   })),

@@ -111,6 +111,11 @@ public record VirtualTrainer(
                 }
 
                 @Override
+                public boolean needsWholeValidationSet() {
+                  return false;
+                }
+
+                @Override
                 public Optional<NanoClock> clockOfAllCores() {
                   return Optional.of(clock);
                 }
