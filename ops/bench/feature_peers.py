@@ -5,6 +5,7 @@ process pays for no others.
 """
 from __future__ import annotations
 
+import importlib
 import pickle
 import sys
 from pathlib import Path
@@ -71,13 +72,39 @@ def mlp(features: int, outputs: int) -> Any:
     return nn.Sequential(nn.Linear(features, 64), nn.ReLU(), nn.Linear(64, outputs))
 
 
-def gossip(table: Any, learners: Any, updates: Any) -> None:
+def adamw(model: Any) -> Any:
+    import torch
+    return torch.optim.AdamW(model.parameters())
+
+
+def margin(outputs: Any, targets: Any) -> Any:
+    return outputs.gather(1, targets[:, None]).mean() - outputs.mean()
+
+
+def gossip(table: Any, learners: Any, updates: Any, optimizer: str = "sgd") -> None:
     """Trains MLPs on a table's numeric columns in a PyTorch loop."""
     import torch
     rows = read(table)
     x = torch.tensor(rows.select_dtypes("number").fillna(0).to_numpy("float32"))
     y = torch.tensor(rows[TARGET].cat.codes.to_numpy("int64"))
-    _train([mlp(x.shape[1], 2) for _ in range(int(learners))], x, y, int(updates))
+    models = [mlp(x.shape[1], 2) for _ in range(int(learners))]
+    _train(models, x, y, int(updates), list(map(adamw, models)) if optimizer == "adamw" else None)
+
+
+def real_task(name: str) -> Any:
+    sys.path.insert(0, str(Path(__file__).with_name("two_machines")))
+    return importlib.import_module("tasks").TASKS[name]
+
+
+def real_model(name: str, updates: Any) -> None:
+    """Trains two models of a task of `two_machines`, and scores both."""
+    import torch
+    task = real_task(name)
+    (x, y), _, test = task.read()
+    models = [task.model().to(memory_format=torch.channels_last) for _ in range(2)]
+    _train(models, x, y, int(updates), [task.optimizer(model, task.rates[0]) for model in models], task.batch)
+    for model in models:
+        importlib.import_module("tasks").score(model, test)
 
 
 def lenet5(learners: str, updates: str) -> None:
@@ -94,17 +121,23 @@ def lenet5(learners: str, updates: str) -> None:
     _train(models, x.view(-1, 1, 28, 28) / 255, y.long(), int(updates))
 
 
-def _train(models: list[Any], x: Any, y: Any, updates: int) -> None:
-    """The models take turns on one core: each makes an SGD step, and is averaged with its neighbour."""
+def _train(models: list[Any], x: Any, y: Any, updates: int, optimizers: list[Any] | None = None,
+           batch_rows: int = BATCH_ROWS) -> None:
+    """The models take turns on one core: each makes a step, by default of SGD, and is averaged with its neighbour."""
     import torch
     torch.set_num_threads(1)
     weights = [list(model.parameters()) for model in models]
     for _ in range(updates):
         for index, model in enumerate(models):
-            rows = torch.randint(len(x), (BATCH_ROWS,))
+            rows = torch.randint(len(x), (batch_rows,))
             gradients = torch.autograd.grad(torch.nn.functional.cross_entropy(model(x[rows]), y[rows]), weights[index])
             with torch.no_grad():
-                torch._foreach_add_(weights[index], gradients, alpha=-0.01)
+                if optimizers is None:
+                    torch._foreach_add_(weights[index], gradients, alpha=-0.01)
+                else:
+                    for weight, gradient in zip(weights[index], gradients):
+                        weight.grad = gradient
+                    optimizers[index].step()
                 for own, other in zip(weights[index], weights[index - 1]):
                     own.lerp_(other, 0.5)
 

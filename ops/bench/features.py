@@ -45,6 +45,13 @@ RULE = """import starling
 class Rule(starling.GossipAlgorithm):
     def on_message(self, model, message, sender, age):
         model += 0.5 * (message - model)
+
+class Arrays(starling.GossipAlgorithm):
+    def make_message(self, model):
+        return {"model": model.astype("float16")}
+
+    def on_message(self, model, message, sender, age):
+        model += 0.5 * (message["model"] - model)
 """
 
 Work = Callable[[], object]
@@ -213,12 +220,19 @@ def gossip_rows(bench: Bench) -> Iterator[Row]:
     """Yields the rows in which MLPs make a fixed number of steps."""
     def command(words: str, shape: str, learners: int, updates: int, options: str = BARE) -> Work:
         split = "--split by:client" if shape == "clients" else f"--split iid --learners {learners}"
-        return bench.command(f"{words} --data {bench.table(shape)} {split} --updates {updates} --batch 32"
-                             f" --optimizer sgd {options} --out OUT" + " --model mlp:64" * ("--model" not in words))
+        return bench.command(f"{words} --data {bench.table(shape)} {split} --updates {updates} --batch 32 {options}"
+                             " --out OUT" + " --model mlp:64" * ("--model" not in words)
+                             + " --optimizer sgd" * ("optimizer=" not in words))
 
-    def beside_loop(name: str, words: str, shape: str, learners: int, updates: int) -> Row:
-        return row(f"{name}, command, {shape}", "PyTorch loop", lambda: (
-            command(words, shape, learners, updates), process(peers.gossip, bench.table(shape), learners, updates)))
+    def beside_loop(name: str, words: str, shape: str, learners: int, updates: int, *of_peer: str) -> Row:
+        def pair() -> tuple[Work, Work]:
+            Path("rule.py").write_text(RULE)
+            Path("edges.csv").write_text("time,source,target\n" + "".join(
+                f"{second},{each},{(each + 1 + second % 3) % 8}\n" for second in range(200) for each in range(8)))
+            return (command(words, shape, learners, updates),
+                    process(peers.gossip, bench.table(shape), learners, updates, *of_peer))
+
+        return row(f"{name}, command, {shape}", "PyTorch loop", pair)
 
     def in_python(function: str, updates: int, **options: Any) -> tuple[Work, Work]:
         importlib.import_module("torch")
@@ -237,11 +251,6 @@ def gossip_rows(bench: Bench) -> Iterator[Row]:
         Path("sweep.conf").write_text("".join(f"{key} = {json.dumps(value)}\n" for key, value in settings.items()))
         return bench.command("experiment sweep.conf --out OUT"), process(peers.gossip, "small.parquet", 12 * 4, 200)
 
-    def python_algorithm() -> tuple[Work, Work]:
-        Path("rule.py").write_text(RULE)
-        return (command("simulate --algorithm python:rule.py:Rule", "small", 8, 1000),
-                process(peers.gossip, bench.table("small"), 8, 1000))
-
     def report() -> tuple[Work, Work]:
         def without_and_plots() -> None:
             count = len(list(max(Path().glob("run-*/plots"), key=os.path.getmtime).glob("*.png")))
@@ -256,7 +265,15 @@ def gossip_rows(bench: Bench) -> Iterator[Row]:
     yield beside_loop(f"simulate {CLIENTS:,} clients", "simulate", "clients", CLIENTS, 10)
     yield beside_loop(f"train {CLIENTS:,} clients", "train", "clients", CLIENTS, 10)
     yield beside_loop("PyTorch model", f"simulate --model python:{peers.__file__}:mlp", "wide", 8, 500)
-    yield row("Python algorithm, command, small", "PyTorch loop", python_algorithm)
+    yield beside_loop("Python algorithm", "simulate --algorithm python:rule.py:Rule", "small", 8, 1000)
+    module = f"simulate --model python:{peers.__file__}:mlp"
+    for shape in "small", "wide":
+        yield beside_loop("own optimizer", f"{module}?optimizer=adamw", shape, 8, 500, "adamw")
+        yield beside_loop("own metric", f"{module}?metrics=margin:max", shape, 8, 500)
+        yield beside_loop("vectors in the worker", f"{module}?device=cpu:0", shape, 8, 500)
+        yield beside_loop("messages of arrays", "simulate --algorithm python:rule.py:Arrays", shape, 8, 500)
+        yield beside_loop("personal tensors", f"{module} --personal 2", shape, 8, 500)
+        yield beside_loop("changing graph", "simulate --topology edges:edges.csv", shape, 8, 500)
     yield row("simulate, Python, small", "PyTorch loop", lambda: in_python("simulate", 1000))
     yield row("PyTorch model, Python, small", "PyTorch loop",
               lambda: in_python("train", 1000, model=f"python:{peers.__file__}:mlp"))
@@ -267,6 +284,24 @@ def gossip_rows(bench: Bench) -> Iterator[Row]:
         bench.command(f"simulate --data fashion-mnist --model lenet5 --learners 4 --split iid --updates 400 --batch 32"
                       f" --optimizer sgd --set measuring.evaluation=1h {BARE} --out OUT"),
         process(peers.lenet5, 4, 400)))
+
+
+def real_model_rows(bench: Bench) -> Iterator[Row]:
+    """Yields the rows of the tasks of `two_machines`, in which the peer also scores each model on the test set."""
+    def in_python(name: str, updates: int) -> tuple[Work, Work]:
+        task = peers.real_task(name)
+        train, validation, test = task.read()
+        return (bench.call("simulate", train, validation=validation, test=test, model=task.model, learners=2,
+                           split="iid", updates=updates, batch=task.batch, lr=task.rates[0], **task.options,
+                           **BARE_KEYWORDS), lambda: peers.real_model(name, updates))
+
+    for size, updates in ("short", 10), ("long", 100):
+        yield row(f"GPT, Python, {size}", "PyTorch loop", functools.partial(in_python, "gpt", updates))
+    yield row("ResNet-20, Python, images", "PyTorch loop", lambda: in_python("resnet20", 50))
+    yield row("ResNet-20, command, images", "PyTorch loop", lambda: (
+        bench.command(f"train --data fashion-mnist --model python:{HERE}/two_machines/tasks.py:resnet20?shape=1x28x28"
+                      f" --learners 2 --split iid --updates 50 --optimizer momentum --lr 0.025 {BARE} --out OUT"),
+        process(peers.real_model, "resnet20", 50)))
 
 
 def cluster_rows(bench: Bench) -> Iterator[Row]:
@@ -303,7 +338,7 @@ def all_rows(bench: Bench) -> list[Row]:
         *(each for shape in ("small", "long", "wide") for each in table_rows(bench, shape)),
         *(loading_row(bench, shape, form) for shape, form in (("huge", "parquet"), ("long", "csv"),
                                                               ("wide", "parquet"), ("wide", "csv"))),
-        *gossip_rows(bench), *cluster_rows(bench)]
+        *gossip_rows(bench), *real_model_rows(bench), *cluster_rows(bench)]
 
 
 def cpu_seconds(pid: int) -> float:

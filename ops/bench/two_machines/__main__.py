@@ -11,6 +11,7 @@ import argparse
 import json
 import os
 import shutil
+import signal
 import statistics
 import sys
 from pathlib import Path
@@ -79,6 +80,8 @@ def main() -> None:
         parser.error("--seeds and --seconds must be above 0")
     if os.geteuid() or len(os.sched_getaffinity(0)) < 2 or not shutil.which("tc"):
         parser.error("the two machines need root, two cores and iproute2")
+    # An exception also removes the machines.
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     results, rows = Results(given.out), []
     for task in given.tasks:
         rates = {method: results.best_rate(task, method, given.seconds, given.rates or list(TASKS[task].rates))

@@ -1,5 +1,8 @@
 package dev.starling.sim;
 
+import org.agrona.concurrent.NanoClock;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -36,6 +39,27 @@ class VirtualRunTest {
           .reordering(0.02)
           .reorderingSeconds(0.05)
           .build();
+
+  @Test
+  void shouldGiveTheSameFinalScoresOnAllCoresAsOnOne() {
+    RunAssembly assembly = RunAssembly.open(SmallRuns.paced(SEED, 8, 40));
+    AtomicLong nowNs = new AtomicLong();
+    VirtualRunListener slowMachine =
+        new VirtualRunListener() {
+          @Override
+          public Optional<NanoClock> clockOfAllCores() {
+            return Optional.of(() -> nowNs.addAndGet(60_000_000_000L));
+          }
+        };
+    long before = ParameterVector.liveBytes();
+
+    VirtualOutcome parallel = VirtualRun.run(assembly, VirtualOptions.DEFAULT, slowMachine);
+
+    assertThat(ParameterVector.liveBytes()).isEqualTo(before);
+    assertThat(parallel.learners())
+        .isEqualTo(
+            VirtualRun.run(assembly, VirtualOptions.DEFAULT, VirtualRunListener.NONE).learners());
+  }
 
   @Test
   void shouldTrainToTheLastUpdateAndSayAllThatATrainedRunSays() {
