@@ -20,6 +20,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  *     the learners down; infinite for no bound
  * @param relievesLanes whether that controller also slows down learners that share a lane, to keep
  *     their models fresh; see "Shared lanes" at {@link ExchangeController}
+ * @param minUpdateLength the fewest updates that it counts as one, however little gossip costs,
+ *     unless {@code maxUpdateLength} is lower
  */
 @RecordBuilder
 public record ControlSettings(
@@ -31,7 +33,8 @@ public record ControlSettings(
     boolean isIid,
     boolean exchanges,
     double maxStaleness,
-    boolean relievesLanes) {
+    boolean relievesLanes,
+    int minUpdateLength) {
 
   /** With non-IID data, longer updates let the machines drift apart, which costs accuracy. */
   public static final int MAX_NON_IID_LENGTH = 4;
@@ -40,6 +43,9 @@ public record ControlSettings(
 
   /** Ends the growth of the update if gossip has a cost that does not fall with its rate. */
   public static final int MAX_EXCHANGE_LENGTH = 1 << 10;
+
+  /** The built-in models gain nothing from fresher ones on IID data, and their steps are cheap. */
+  public static final int MIN_CHEAP_LENGTH = 8;
 
   public static final ControlSettings OFF =
       new ControlSettings(false, false, 1, false, false, false);
@@ -65,14 +71,20 @@ public record ControlSettings(
         isIid,
         false,
         Double.POSITIVE_INFINITY,
-        false);
+        false,
+        1);
   }
 
   /** Returns the settings of an {@link ExchangeController} that may lengthen updates freely. */
   public static ControlSettings ofExchange(
       boolean choosesBits, int maxUpdateLength, double maxStaleness) {
     return new ControlSettings(
-        true, choosesBits, maxUpdateLength, false, true, false, true, maxStaleness, false);
+        true, choosesBits, maxUpdateLength, false, true, false, true, maxStaleness, false, MIN_CHEAP_LENGTH);
+  }
+
+  /** Returns these settings with updates of a single step, as far as gossip stays cheap. */
+  public ControlSettings withShortUpdates() {
+    return ControlSettingsBuilder.builder(this).minUpdateLength(1).build();
   }
 
   public ControlSettings relievingLanes() {

@@ -77,8 +77,6 @@ public final class ExchangeController implements NodeController {
   /** That ratio where the run {@link ControlSettings#savesCpu saves CPU time}. */
   private static final double CHEAP_GOSSIP_PER_STEP_TIME = 0.05;
 
-  /** The shortest update of such a run; IID data gain nothing from fresher models. */
-  private static final int MIN_CHEAP_LENGTH = 8;
 
   /** The smallest factor on the lead, which applies within the machine. */
   private static final int MIN_LEAD_FACTOR = 2;
@@ -300,7 +298,7 @@ public final class ExchangeController implements NodeController {
 
   /** Returns the update length nearest to {@code need} that the run allows. */
   private int cpuLengthFor(double need) {
-    int shortest = Math.min(MIN_CHEAP_LENGTH, settings.maxUpdateLength());
+    int shortest = Math.min(settings.minUpdateLength(), settings.maxUpdateLength());
     double wanted = Math.min(ControlSettings.MAX_EXCHANGE_LENGTH, Math.max(shortest, need));
     return lengthFor(Math.min(wanted, settings.maxStaleness() / target));
   }

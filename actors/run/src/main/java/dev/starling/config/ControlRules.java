@@ -1,5 +1,6 @@
 package dev.starling.config;
 
+import dev.starling.python.PythonCode;
 import static dev.starling.keys.Keys.ALGORITHM;
 import static dev.starling.keys.Keys.ATOMIC;
 import static dev.starling.keys.Keys.BETWEEN_MACHINES;
@@ -23,6 +24,7 @@ import static dev.starling.keys.Keys.SCHEDULE;
 import static dev.starling.keys.Keys.SPLIT;
 import static dev.starling.keys.Keys.STAGES;
 import static dev.starling.keys.Keys.STALENESS_TARGET;
+import static dev.starling.keys.Keys.MODEL;
 import static dev.starling.keys.Keys.TAU;
 import static dev.starling.keys.Keys.TOPOLOGY;
 import static dev.starling.keys.Keys.UPDATES;
@@ -117,6 +119,11 @@ final class ControlRules {
               maxStalenessSteps == 0
                   ? Double.POSITIVE_INFINITY
                   : maxStalenessSteps / settings.unlessAuto(TAU).orElse(1));
+      if (PythonCode.isNamedBy(settings.get(MODEL))) {
+        // The gain of primal gossip multiplies the distance between stale models, which costs a
+        // deep network more than a point of accuracy at 8 steps. Its steps outweigh any push.
+        exchange = exchange.withShortUpdates();
+      }
       // A short run, or one of automatic length, takes no further steps that would make up for
       // staleness.
       boolean isBoundedForLength =

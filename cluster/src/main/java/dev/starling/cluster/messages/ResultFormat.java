@@ -1,5 +1,6 @@
 package dev.starling.cluster.messages;
 
+import dev.starling.gossiprate.ControlSettings;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import akka.actor.ExtendedActorSystem;
@@ -53,6 +54,7 @@ public record ResultFormat(ActorSystem<?> system) {
           Map.entry("LearnerScore.metrics", List.of()),
           Map.entry("RunProgress.metrics", List.of()),
           Map.entry("Checkpoints.restarts", 0),
+          Map.entry("ControlSettings.minUpdateLength", ControlSettings.MIN_CHEAP_LENGTH),
           Map.entry("OptimizerSettings.squareDecay", 0.999),
           Map.entry("OptimizerSettings.clipNorm", 0.0),
           Map.entry("StepSchedule.warmupUpdates", 100));
