@@ -1,22 +1,23 @@
 package dev.starling.sim;
 
-import dev.starling.params.ParameterVector;
-import dev.starling.data.Parallel;
-import dev.starling.model.TorchSpec;
 import dev.starling.baseline.Fingerprint;
-import dev.starling.model.Evaluation;
 import dev.starling.data.DataSet;
+import dev.starling.data.Parallel;
 import dev.starling.learning.Learner;
+import dev.starling.model.Evaluation;
+import dev.starling.model.TorchSpec;
+import dev.starling.params.ParameterVector;
 import dev.starling.run.FinalScores;
-import dev.starling.run.Workspace;
 import dev.starling.run.RunAssembly;
-import org.agrona.concurrent.NanoClock;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Queue;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
+import dev.starling.run.Workspace;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.agrona.concurrent.NanoClock;
+
 /**
  * Scores the learners of a simulation that has stopped, on all cores if that takes long. The
  * results do not depend on the number of threads. Used by one thread.
@@ -32,7 +33,8 @@ final class FinalEvaluation {
   private final FinalScores scores;
   private final Map<Integer, Long> fingerprints = new HashMap<>();
 
-  FinalEvaluation(RunAssembly assembly, Workspace workspace, EvaluatedModels models, DataSet validation) {
+  FinalEvaluation(
+      RunAssembly assembly, Workspace workspace, EvaluatedModels models, DataSet validation) {
     this.validation = validation;
     this.assembly = assembly;
     this.workspace = workspace;
@@ -50,7 +52,8 @@ final class FinalEvaluation {
   }
 
   private FinalScores.Pass passOf(Learner learner, DataSet part) {
-    long model = fingerprints.computeIfAbsent(learner.id(), _ -> Fingerprint.of(models.of(learner)));
+    long model =
+        fingerprints.computeIfAbsent(learner.id(), _ -> Fingerprint.of(models.of(learner)));
     return scores.passOf(learner.id(), model, part);
   }
 
@@ -60,7 +63,8 @@ final class FinalEvaluation {
    * @param clock the real time
    */
   void computeInParallel(List<Learner> learners, NanoClock clock) {
-    if (learners.isEmpty() || (assembly.model() instanceof TorchSpec module && module.usesDevice())) {
+    if (learners.isEmpty()
+        || (assembly.model() instanceof TorchSpec module && module.usesDevice())) {
       return;
     }
     Map<FinalScores.Pass, Learner> passes = new LinkedHashMap<>();

@@ -120,9 +120,7 @@ final class Scoring {
       boolean isDiverged = learner.state() == LearnerState.QUARANTINED;
       Evaluation evaluation = Evaluation.NONE;
       if (!isDiverged && learner.state() != LearnerState.AWAITING_MODEL) {
-        evaluation =
-            workspace.evaluate(
-                models.of(learner), assembly.partOf(id, rows));
+        evaluation = workspace.evaluate(models.of(learner), assembly.partOf(id, rows));
         disagreement.add(models.of(learner));
         evaluation = cluster.host(id).onEvaluated(evaluation);
       }

@@ -1,6 +1,5 @@
 package dev.starling.sim;
 
-import java.util.stream.IntStream;
 import dev.starling.baseline.Fingerprint;
 import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
@@ -34,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Simulates one run from its description to its final scores. The same description, seed and
@@ -246,7 +246,8 @@ public final class VirtualRun {
   private VirtualOutcome outcome(RunEnd exit, ModelDistance disagreement) {
     List<LearnerResult> results = new ArrayList<>();
     TraceHash models = new TraceHash();
-    FinalEvaluation scores = new FinalEvaluation(assembly, workspace, this.models, finalValidationRows());
+    FinalEvaluation scores =
+        new FinalEvaluation(assembly, workspace, this.models, finalValidationRows());
     List<Learner> withModels =
         IntStream.range(0, run.learners())
             .mapToObj(cluster::learner)

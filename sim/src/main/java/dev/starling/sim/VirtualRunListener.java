@@ -1,8 +1,5 @@
 package dev.starling.sim;
 
-import dev.starling.run.FinalScores;
-import org.agrona.concurrent.NanoClock;
-import java.util.Optional;
 import dev.starling.learning.Learner;
 import dev.starling.measure.LastLearners;
 import dev.starling.measure.LearnerScore;
@@ -10,8 +7,11 @@ import dev.starling.measure.ScoredModels;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.model.Evaluation;
 import dev.starling.params.ParameterVector;
+import dev.starling.run.FinalScores;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
+import org.agrona.concurrent.NanoClock;
 
 /** Observes a simulation, on the thread that runs it. All callbacks do nothing by default. */
 public interface VirtualRunListener {

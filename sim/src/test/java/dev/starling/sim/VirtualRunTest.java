@@ -1,8 +1,5 @@
 package dev.starling.sim;
 
-import org.agrona.concurrent.NanoClock;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -23,6 +20,9 @@ import dev.starling.summary.RunSummary;
 import dev.starling.summary.SummaryJson;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.NanoClock;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
 

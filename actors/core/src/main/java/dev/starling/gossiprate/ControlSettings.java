@@ -79,7 +79,16 @@ public record ControlSettings(
   public static ControlSettings ofExchange(
       boolean choosesBits, int maxUpdateLength, double maxStaleness) {
     return new ControlSettings(
-        true, choosesBits, maxUpdateLength, false, true, false, true, maxStaleness, false, MIN_CHEAP_LENGTH);
+        true,
+        choosesBits,
+        maxUpdateLength,
+        false,
+        true,
+        false,
+        true,
+        maxStaleness,
+        false,
+        MIN_CHEAP_LENGTH);
   }
 
   /** Returns these settings with updates of a single step, as far as gossip stays cheap. */

@@ -77,7 +77,6 @@ public final class ExchangeController implements NodeController {
   /** That ratio where the run {@link ControlSettings#savesCpu saves CPU time}. */
   private static final double CHEAP_GOSSIP_PER_STEP_TIME = 0.05;
 
-
   /** The smallest factor on the lead, which applies within the machine. */
   private static final int MIN_LEAD_FACTOR = 2;
 

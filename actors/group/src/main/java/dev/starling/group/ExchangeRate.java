@@ -19,7 +19,16 @@ import dev.starling.random.RandomStream;
 final class ExchangeRate {
   private static final ControlSettings RATE_ONLY =
       new ControlSettings(
-          true, false, 1, false, false, true, true, Double.POSITIVE_INFINITY, false, ControlSettings.MIN_CHEAP_LENGTH);
+          true,
+          false,
+          1,
+          false,
+          false,
+          true,
+          true,
+          Double.POSITIVE_INFINITY,
+          false,
+          ControlSettings.MIN_CHEAP_LENGTH);
 
   /** The controller's clock: one step counts as one second. */
   private static final long STEP_NS = 1_000_000_000;

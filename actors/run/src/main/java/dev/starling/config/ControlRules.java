@@ -1,6 +1,5 @@
 package dev.starling.config;
 
-import dev.starling.python.PythonCode;
 import static dev.starling.keys.Keys.ALGORITHM;
 import static dev.starling.keys.Keys.ATOMIC;
 import static dev.starling.keys.Keys.BETWEEN_MACHINES;
@@ -16,6 +15,7 @@ import static dev.starling.keys.Keys.LEARNERS;
 import static dev.starling.keys.Keys.MAX_STALENESS;
 import static dev.starling.keys.Keys.MEAN_UPDATES;
 import static dev.starling.keys.Keys.MIXING;
+import static dev.starling.keys.Keys.MODEL;
 import static dev.starling.keys.Keys.NETWORK_BANDWIDTH;
 import static dev.starling.keys.Keys.PLACEMENT;
 import static dev.starling.keys.Keys.PROTOCOL;
@@ -24,7 +24,6 @@ import static dev.starling.keys.Keys.SCHEDULE;
 import static dev.starling.keys.Keys.SPLIT;
 import static dev.starling.keys.Keys.STAGES;
 import static dev.starling.keys.Keys.STALENESS_TARGET;
-import static dev.starling.keys.Keys.MODEL;
 import static dev.starling.keys.Keys.TAU;
 import static dev.starling.keys.Keys.TOPOLOGY;
 import static dev.starling.keys.Keys.UPDATES;
@@ -39,6 +38,7 @@ import dev.starling.config.Rule.Choice;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.gossiprate.ShortRun;
 import dev.starling.keys.Key;
+import dev.starling.python.PythonCode;
 import java.util.List;
 
 /**

@@ -1,14 +1,15 @@
 package dev.starling.run;
 
-import dev.starling.run.shard.TestPredictions;
-import dev.starling.params.ParameterVector;
-import dev.starling.model.Evaluator;
-import dev.starling.model.Evaluation;
 import dev.starling.data.DataSet;
-import java.util.function.Supplier;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.ConcurrentHashMap;
+import dev.starling.model.Evaluation;
+import dev.starling.model.Evaluator;
+import dev.starling.params.ParameterVector;
+import dev.starling.run.shard.TestPredictions;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
 /**
  * Scores the models at the end of a run. Equal models are scored once. The predictions for the test
  * set are kept, so that the saved model's classes, curves and report need no further pass.

@@ -78,7 +78,8 @@ final class EvaluationRound implements Runnable {
     boolean hasModel = !slot.isAwaitingModel();
     Evaluation evaluation = Evaluation.NONE;
     if (hasModel) {
-      evaluation = run.hasStopped() ? run.evaluateFinal(learner, part) : run.evaluate(learner, part);
+      evaluation =
+          run.hasStopped() ? run.evaluateFinal(learner, part) : run.evaluate(learner, part);
     }
     boolean hasDiverged = slot.isQuarantined() || evaluation.hasDiverged();
     if (hasModel && !hasDiverged) {

@@ -1,7 +1,5 @@
 package dev.starling.cluster.lane;
 
-import dev.starling.run.FinalScores;
-import java.util.Arrays;
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.LearnerLane;
 import dev.starling.actor.LearnerMessage;
@@ -18,8 +16,10 @@ import dev.starling.measure.LinkTable;
 import dev.starling.measure.ScoredModels;
 import dev.starling.params.Device;
 import dev.starling.params.ParameterVector;
+import dev.starling.run.FinalScores;
 import dev.starling.timeline.Timeline;
 import dev.starling.timeline.Track;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;

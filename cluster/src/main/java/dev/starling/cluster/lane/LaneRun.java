@@ -1,12 +1,9 @@
 package dev.starling.cluster.lane;
 
-import java.util.function.Supplier;
-import dev.starling.data.DataSplit;
-import dev.starling.baseline.Fingerprint;
-import dev.starling.run.FinalScores;
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.LearnerMessage;
 import dev.starling.actor.StartingState;
+import dev.starling.baseline.Fingerprint;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.Directory;
@@ -34,6 +31,7 @@ import dev.starling.measure.LinkLog;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.model.Evaluation;
 import dev.starling.params.Device;
+import dev.starling.run.FinalScores;
 import dev.starling.run.InputLog;
 import dev.starling.run.LearnerHost;
 import dev.starling.run.RunDescription;
@@ -45,6 +43,7 @@ import dev.starling.wire.FrameWriter;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.NanoClock;
 

@@ -1,6 +1,5 @@
 package dev.starling.cluster.messages;
 
-import dev.starling.gossiprate.ControlSettings;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import akka.actor.ExtendedActorSystem;
@@ -9,6 +8,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.serialization.SerializationExtension;
 import dev.starling.actor.ControlMessage;
 import dev.starling.cluster.files.FileMessage;
+import dev.starling.gossiprate.ControlSettings;
 import dev.starling.kryo.MalformedMessageException;
 import dev.starling.kryo.MessageSchema;
 import dev.starling.kryo.StoredMessageReader;

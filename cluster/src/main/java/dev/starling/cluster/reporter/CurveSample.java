@@ -6,7 +6,8 @@ package dev.starling.cluster.reporter;
  */
 final class CurveSample {
   private static final long MAX_AGE_NS = 10_000_000_000L;
-  private static final double MAX_COST_NS = MAX_AGE_NS / EvaluationBudget.LANE_TIME_PER_EVALUATION_TIME;
+  private static final double MAX_COST_NS =
+      MAX_AGE_NS / EvaluationBudget.LANE_TIME_PER_EVALUATION_TIME;
 
   /** Fewer rows would show little but noise. */
   private static final int MIN_ROWS = 100;

@@ -1,16 +1,16 @@
 package dev.starling.cluster.reporter;
 
-import dev.starling.learning.message.LearnerCounter;
-import dev.starling.model.TorchSpec;
-import dev.starling.run.RunDescription;
-import dev.starling.data.DataSet;
 import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.LaneSnapshot;
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.data.DataSet;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.NodeMemory;
 import dev.starling.measure.ScoredModels;
+import dev.starling.model.TorchSpec;
+import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -123,24 +123,21 @@ final class PeriodicReports {
     if (!isOver) {
       coordinator.accept(
           new CoordinatorMessage.Scored(
-              tasks.runId(),
-              node.name(),
-              scores.scores(),
-              rows.size(),
-              scores.consensus()));
+              tasks.runId(), node.name(), scores.scores(), rows.size(), scores.consensus()));
       tasks.whenDone(node.onEachLane(Lane::snapshot), this::endEvaluation);
     }
   }
 
   private void endEvaluation(List<LaneSnapshot> lanes) {
     scoring = false;
-    long costNs = budget.onEvaluated(
-        lanes.stream()
-            .mapToLong(lane ->
-                lane.totals().get(LaneCounter.EVALUATION_NS)
-                    - lane.totals().get(LaneCounter.VALIDATION_NS))
-            .max()
-            .orElse(0));
+    long costNs =
+        budget.onEvaluated(
+            lanes.stream()
+                .mapToLong(lane ->
+                    lane.totals().get(LaneCounter.EVALUATION_NS)
+                        - lane.totals().get(LaneCounter.VALIDATION_NS))
+                .max()
+                .orElse(0));
     if (sample != null) {
       sample.onEvaluated(costNs, node.clock().nanoTime());
     }

@@ -1,8 +1,5 @@
 package dev.starling.run.shard;
 
-import dev.starling.model.Evaluator;
-import dev.starling.model.ModelSpec;
-import java.util.Arrays;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.SourceSpec;
@@ -12,7 +9,9 @@ import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.table.TableScan;
 import dev.starling.model.Batch;
 import dev.starling.model.Evaluation;
+import dev.starling.model.Evaluator;
 import dev.starling.model.Model;
+import dev.starling.model.ModelSpec;
 import dev.starling.model.Models;
 import dev.starling.model.ScoreAccumulator;
 import dev.starling.params.ParameterVector;
@@ -20,6 +19,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -100,7 +100,8 @@ public record TestPredictions(Evaluation total, float[] targets, float[] outputs
         }
       }
       return new TestPredictions(
-          new Evaluation(loss / samples, model.classifies() ? correct / samples : Double.NaN, (int) samples),
+          new Evaluation(
+              loss / samples, model.classifies() ? correct / samples : Double.NaN, (int) samples),
           targets.array(),
           outputs.array());
     }

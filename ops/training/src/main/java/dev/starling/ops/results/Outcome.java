@@ -1,12 +1,12 @@
 package dev.starling.ops.results;
 
-import dev.starling.model.Evaluation;
-import dev.starling.run.RunAssembly;
 import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.LinkTable;
 import dev.starling.measure.RunProgress;
+import dev.starling.model.Evaluation;
+import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.shard.TestPredictions;
 import dev.starling.sim.VirtualOutcome;

@@ -6,7 +6,6 @@ import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
 import dev.starling.model.RocCurve;
 import dev.starling.run.shard.TestPredictions;
-import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**

@@ -1,7 +1,6 @@
 package dev.starling.ops.results;
 
 import dev.starling.data.DataSet;
-import dev.starling.run.shard.TestPredictions;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.predict.ColumnImportances;
 import dev.starling.ops.predict.PermutationImportance;
@@ -9,6 +8,7 @@ import dev.starling.ops.terminal.ShellWord;
 import dev.starling.run.BestModel;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
+import dev.starling.run.shard.TestPredictions;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.NpyFile;
 import dev.starling.summary.ModelScore;

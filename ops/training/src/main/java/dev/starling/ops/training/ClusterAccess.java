@@ -1,10 +1,10 @@
 package dev.starling.ops.training;
 
-import dev.starling.run.FinalScores;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.measure.LinkTable;
+import dev.starling.run.FinalScores;
 import dev.starling.run.RunDescription;
 import dev.starling.run.shard.TableWorkers;
 import dev.starling.rundir.RunDirectory;

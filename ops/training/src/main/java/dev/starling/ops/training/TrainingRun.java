@@ -1,14 +1,13 @@
 package dev.starling.ops.training;
 
-import org.agrona.concurrent.SystemNanoClock;
-import dev.starling.learning.message.LearnerCounter;
-import dev.starling.measure.LaneCounter;
-import dev.starling.measure.CounterTotals;
 import dev.starling.baseline.Baselines;
 import dev.starling.config.RunCommand;
 import dev.starling.data.DataException;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.text.Pipes;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.metrics.EvaluationLines;
 import dev.starling.metrics.MetricsCsv;
 import dev.starling.metrics.MetricsRow;
@@ -56,6 +55,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Drives one training run from its description to its run directory. Validates the data and the
@@ -260,7 +260,8 @@ public final class TrainingRun {
     page.enter("evaluating the model");
     evaluator.evaluateSavedModel(directory, outcome);
     Baselines bounds =
-        new BaselineStep(request, console, page, nsPerSample()).run(assembly, outcome, interruption);
+        new BaselineStep(request, console, page, nsPerSample())
+            .run(assembly, outcome, interruption);
     interruption.note();
     page.enter("writing the report");
     results.writeSummary(bounds);

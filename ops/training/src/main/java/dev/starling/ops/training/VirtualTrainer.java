@@ -1,7 +1,5 @@
 package dev.starling.ops.training;
 
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Optional;
 import dev.starling.learning.Learner;
 import dev.starling.measure.LastLearners;
 import dev.starling.measure.LearnerScore;
@@ -24,6 +22,8 @@ import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRun;
 import dev.starling.sim.VirtualRunListener;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.agrona.concurrent.NanoClock;
@@ -130,7 +130,8 @@ public record VirtualTrainer(
       Optional<Integer> saved = models.finish(outcome.measured().validation(), request.average());
       latest.removeOutdated(models.missing(request.run().learners()), saved.isPresent());
       saved
-          .flatMap(learner -> ended.withPredictions(assembly, learner, predictions.get().apply(learner)))
+          .flatMap(
+              learner -> ended.withPredictions(assembly, learner, predictions.get().apply(learner)))
           .ifPresent(finished);
     }
   }
