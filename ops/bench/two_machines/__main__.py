@@ -68,8 +68,8 @@ def row(results: Results, trial: Trial, seeds: int) -> str:
 def main() -> None:
     parser = argparse.ArgumentParser(prog="python ops/bench/two_machines", description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
-    for name, choices in (("tasks", TASKS), ("conditions", CONDITIONS), ("methods", METHODS)):
-        parser.add_argument(f"--{name}", nargs="+", choices=list(choices), default=list(choices), help="default: all")
+    for name, choices in (("tasks", [*TASKS]), ("conditions", [*CONDITIONS]), ("methods", [*METHODS])):
+        parser.add_argument(f"--{name}", nargs="+", choices=choices, default=choices, help="default: all")
     parser.add_argument("--seconds", type=float, default=60, help="of each run (default: %(default)s)")
     parser.add_argument("--seeds", type=int, default=3, help="default: %(default)s")
     parser.add_argument("--rates", type=float, nargs="+", help="to tune among (default: three for each task)")
@@ -90,8 +90,8 @@ def main() -> None:
             runs = [(method, 1.0) for method in METHODS] + ([LONGER[condition]] if condition in LONGER else [])
             rows += [row(results, Trial(task, condition, method, rates[method], factor * given.seconds, 0), given.seeds)
                      for method, factor in runs if method in rates]
-    print("| Task | Condition | Method | Time | Rate | Samples/s | Test loss | Test accuracy |", "|---" * 8 + "|", *rows,
-          sep="\n")
+    print("| Task | Condition | Method | Time | Rate | Samples/s | Test loss | Test accuracy |")
+    print("|---" * 8 + "|", *rows, sep="\n")
 
 
 if __name__ == "__main__":

@@ -121,7 +121,7 @@ class CudaGraphs:
             return (*guard(loss, slot.theta, slot.gradient, slot.rate), missing)
 
         # A graph reads its seed from the memory of the generator that it was captured with.
-        generator = torch.cuda.default_generators[slot.theta.device.index]
+        generator: Any = torch.cuda.default_generators[slot.theta.device.index]
         shared = generator.graphsafe_get_state()
         generator.graphsafe_set_state(slot.generator)
         try:
@@ -134,7 +134,8 @@ class CudaGraphs:
                               " the device, or remove the option cuda-graphs")
             try:
                 # Another thread may be waiting for the loss of an earlier batch.
-                with torch.cuda.graph(graph, slot.pool, slot.stream, capture_error_mode="thread_local"):
+                with torch.cuda.graph(graph, slot.pool, slot.stream,
+                                      capture_error_mode="thread_local"):  # type: ignore[call-arg]
                     results = compute()
             except RuntimeError as error:
                 cause = str(error.__context__ or error).splitlines()[0]

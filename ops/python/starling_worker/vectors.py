@@ -91,7 +91,8 @@ class Vectors:
     def view(self, address: int, count: int) -> Tensor:
         """A negative number is that of a scratch vector, which each write replaces."""
         number, offset = divmod(address, 1 << OFFSET_BITS)
-        return (Tensor.narrow if address < 0 else self._cached_view)(self._vectors[number], 0, offset, count)
+        vector = self._vectors[number]
+        return vector.narrow(0, offset, count) if address < 0 else self._cached_view(vector, 0, offset, count)
 
     def settle(self) -> None:
         """Lets the code that follows use any vector."""
