@@ -19,6 +19,7 @@ ROOT = Path(__file__).resolve().parents[3]
 LAUNCHER = str(ROOT / "ops/bin/starling")
 WORKER = [sys.executable, str(Path(__file__).with_name("worker.py"))]
 START_SECONDS = 300
+POLL_SECONDS = 0.05
 
 
 class Condition(NamedTuple):
@@ -62,10 +63,11 @@ def run(trial: Trial, folder: Path) -> dict[str, float]:
             "PATH": f"{ROOT / 'ops/bin'}:{os.environ['PATH']}", "OMP_NUM_THREADS": "1", "GLOO_SOCKET_IFNAME": "eth0",
             "PYTHONPATH": f"{ROOT / 'ops/python'}:{Path(__file__).parent}", "XDG_STATE_HOME": str(folder / "state")}
         method = (_Starling if trial.method == "starling" else _Peer)(
-            machines, argument, shared_memory, {"env": environment, "stderr": log})
+            machines, argument, shared_memory, {"env": environment, "stdout": log, "stderr": log})
         first = method.start(1 if trial.method == "one-process" else 2)
-        assert first.stdout is not None
-        if "training\n" in iter(first.stdout.readline, ""):
+        while first.poll() is None and "clocks start" not in Path(log.name).read_text():
+            time.sleep(POLL_SECONDS)
+        if first.poll() is None:
             _apply(condition, trial.seconds, machines, method)
         if first.wait() != 0:
             raise Failure(f"{trial} has failed: see {log.name}")
@@ -81,10 +83,10 @@ class _Peer:
         self._machines, self._argument, self._shared_memory, self._options = machines, argument, shared_memory, options
 
     def start(self, ranks: int) -> subprocess.Popen[str]:
-        """Returns the process that reports the start of the training."""
+        """Returns the process that writes the model."""
         group = [f"WORLD_SIZE={ranks}", f"MASTER_ADDR={ADDRESSES[0]}", "MASTER_PORT=29500"]
-        return [self._machines.start(rank, ["env", *group, f"RANK={rank}", *WORKER, self._argument],
-                                     stdout=subprocess.PIPE, **self._options) for rank in range(ranks)][0]
+        return [self._machines.start(rank, ["env", *group, f"RANK={rank}", *WORKER, self._argument], **self._options)
+                for rank in range(ranks)][0]
 
     def lose_machine(self) -> None:
         self._machines.signal(1, signal.SIGSTOP)
@@ -103,18 +105,18 @@ class _Starling(_Peer):
         while self._status().count('"ready"') < ranks:
             if time.monotonic() > deadline:
                 raise Failure(f"the nodes have not started: see {self._options['stderr'].name}")
-        return self._machines.start(0, [*WORKER, self._argument], stdout=subprocess.PIPE, **self._options)
+        return self._machines.start(0, [*WORKER, self._argument], **self._options)
 
     def _status(self) -> str:
         command = [LAUNCHER, "status", "--cluster", ADDRESSES[0], "--format", "json"]
-        return self._machines.start(0, command, stdout=subprocess.PIPE, **self._options).communicate()[0]
+        return self._machines.start(0, command, **{**self._options, "stdout": subprocess.PIPE}).communicate()[0]
 
     def _start_node(self, number: int) -> None:
         driver = Path(self._shared_memory, str(number))
         driver.mkdir(exist_ok=True)
         self._machines.start(number, [LAUNCHER, "node", "--bind", ADDRESSES[number], "--name", f"machine-{number}",
                                       "--join", ",".join(ADDRESSES), "--aeron-directory", str(driver)],
-                             stdout=self._options["stderr"], **self._options)
+                             **self._options)
 
     def lose_machine(self) -> None:
         self._machines.signal(1, signal.SIGKILL)

@@ -1,7 +1,7 @@
 """One process of a run: a rank of a peer, or Starling's submitter. Takes the run as JSON.
 
-It prints the line `training` when the clock starts, and `stopped` when it stops. The model goes to a file, so that all
-methods are scored by the same code, outside the timed part.
+The model goes to a file, so that all methods are scored by the same code, outside the timed part. For that, call it
+again with `validation` or `test` as a second argument.
 """
 from __future__ import annotations
 
@@ -43,13 +43,14 @@ def train_peer(task: Task, method: str, rate: float, seconds: float, seed: int) 
         dist.init_process_group("gloo")
     trained = nn.parallel.DistributedDataParallel(model) if method == "ddp" else model
     period = LOCAL_STEPS if method == "local-sgd" else 1
-    print("training", flush=True)
+    print("clocks start", file=sys.stderr, flush=True)  # as in the log of a node
     # Rank 0 tells the others its clock when they communicate anyway.
     start, steps, progress, per_step = time.monotonic(), 0, torch.zeros(1), 0.0
     while (left := 1 - progress.item()) > per_step / 2:
         count = min(period, max(1, round(left / per_step))) if per_step else 1
-        for step in range(count):
-            share = min(1.0, progress.item() + step * per_step)
+        for _ in range(count):
+            # The ranks of DDP must agree on the rate.
+            share = progress.item() if period == 1 else min(1.0, (time.monotonic() - start) / seconds)
             optimizer.param_groups[0]["lr"] = rate * (1 + math.cos(math.pi * share)) / 2
             batch = next(batches)
             optimizer.zero_grad()
@@ -57,13 +58,11 @@ def train_peer(task: Task, method: str, rate: float, seconds: float, seed: int) 
             optimizer.step()
         if method == "local-sgd":
             average(model)
-        steps, before = steps + count, progress.item()
+        steps += count
         progress[0] = (time.monotonic() - start) / seconds
         if ranks > 1:
             dist.broadcast(progress, 0)
-        per_step = (progress.item() - before) / count if steps == count else min(
-            (progress.item() - before) / count, progress.item() / steps)
-    print("stopped", flush=True)
+        per_step = progress.item() / steps
     return model, steps * task.batch * ranks
 
 
@@ -71,19 +70,10 @@ def train_starling(task: Task, run: dict[str, Any]) -> tuple[nn.Module, int]:
     """Uses the defaults, apart from the task's optimizer and the rate."""
     import starling
     train, validation, test = task.read()
-    has_begun = False
-
-    def on_evaluation(_: Any) -> None:
-        nonlocal has_begun
-        if not has_begun:
-            has_begun = True
-            print("training", flush=True)
-
     result = starling.train(
         train, validation=validation, test=tuple(each[:100] for each in test), model=task.model, cluster=run["cluster"],
         learners=2, split="iid", batch=task.batch, lr=run["rate"], seconds=run["seconds"], seed=run["seed"],
-        no_baselines=True, output__report=False, out=Path(run["folder"], "run"), callback=on_evaluation, **task.options)
-    print("stopped", flush=True)
+        no_baselines=True, output__report=False, out=Path(run["folder"], "run"), **task.options)
     model = task.model()
     model.load_state_dict(result.model.state_dict())
     return model, round(result.summary["updates"]["epochs"] * len(train[0]))

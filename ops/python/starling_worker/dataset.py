@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import bisect
+import contextlib
 import itertools
 import json
 import math
@@ -105,13 +106,18 @@ class Samples:
         return batch if labels is None else self._with_labels(batch, labels, stored, device)
 
     def _arrays(self, index: int, device: torch.device | None) -> Sequence[Any]:
-        """Moves the arrays of a set to a GPU, if they take at most a quarter of its free memory."""
+        """Moves the arrays of a set to a GPU, if they take at most a sixteenth of its free memory.
+
+        Each worker on that GPU has its own copy.
+        """
         arrays = self._sets[index].inputs
         if device is None or device.type != "cuda":
             return arrays
         if index not in self._on_gpu:
-            fits = 4 * sum(each.nbytes for each in arrays) <= torch.cuda.mem_get_info(device)[0]
-            self._on_gpu[index] = [_moved(each, device) for each in arrays] if fits else arrays
+            self._on_gpu[index] = arrays
+            if 16 * sum(each.nbytes for each in arrays) <= torch.cuda.mem_get_info(device)[0]:
+                with contextlib.suppress(torch.cuda.OutOfMemoryError):
+                    self._on_gpu[index] = [_moved(each, device) for each in arrays]
         return self._on_gpu[index]
 
     def _with_labels(self, batch: Batch, labels: list[Any], stored: StoredSet, device: torch.device | None) -> Batch:

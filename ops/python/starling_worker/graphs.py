@@ -42,6 +42,10 @@ class _Slot:
         # The default stream must not reuse their memory before they have been copied.
         self.inputs: list[Tensor] = []
 
+    def memory_bytes(self) -> int:
+        return 2 * self.theta.nbytes + sum(each["total_size"] for each in torch.cuda.memory_snapshot()
+                                           if tuple(each["segment_pool_id"]) == tuple(self.pool))
+
 
 class CudaGraphs:
     """Replays a batch whose shape recurs, in a slot that no other learner's batch is using."""
@@ -100,7 +104,8 @@ class CudaGraphs:
     def _free_slot(self) -> _Slot:
         busy = self._vectors.busy_streams()
         if len(busy) == len(self._slots):
-            self._may_grow = self._may_grow and len(busy) < MAX_STREAMS and has_room()
+            self._may_grow = (self._may_grow and len(busy) < MAX_STREAMS
+                              and has_room(self._slots[0].memory_bytes()))
             if self._may_grow:
                 self._vectors.settle()
                 self._slots.append(_Slot(self._slots[0].theta))

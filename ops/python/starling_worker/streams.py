@@ -15,10 +15,10 @@ MAX_STREAMS = 16
 _MAX_SPARES = 4 * MAX_STREAMS
 
 
-def has_room() -> bool:
-    """Whether overlapping may take more of the GPU's memory. Half of it stays for what a run cannot do without."""
+def has_room(wanted_bytes: int) -> bool:
+    """Whether overlapping may take so much more of the GPU's memory. Half of it stays for what a run must have."""
     free, total = torch.cuda.mem_get_info()
-    return 2 * free > total
+    return 2 * (free - wanted_bytes) > total
 
 
 class OverlappedVectors(Vectors):
@@ -105,7 +105,7 @@ class OverlappedVectors(Vectors):
         index = next((index for index, (_, batch) in enumerate(spares) if batch not in self._running), None)
         if index is not None:
             self._vectors[number] = spares.pop(index)[0]
-        elif len(spares) < _MAX_SPARES and has_room():
+        elif len(spares) < _MAX_SPARES and has_room(memory.nbytes):
             self._switch(self._default)
             self._vectors[number] = torch.empty_like(memory)
         else:

@@ -33,6 +33,9 @@ final class FinalEvaluation {
   private final FinalScores scores;
   private final Map<Integer, Long> fingerprints = new HashMap<>();
 
+  /** A learner's own rows would be sampled anew for each call, and then count as other rows. */
+  private final Map<Map.Entry<Integer, DataSet>, FinalScores.Pass> passes = new HashMap<>();
+
   FinalEvaluation(
       RunAssembly assembly, Workspace workspace, EvaluatedModels models, DataSet validation) {
     this.validation = validation;
@@ -54,7 +57,8 @@ final class FinalEvaluation {
   private FinalScores.Pass passOf(Learner learner, DataSet part) {
     long model =
         fingerprints.computeIfAbsent(learner.id(), _ -> Fingerprint.of(models.of(learner)));
-    return scores.passOf(learner.id(), model, part);
+    return passes.computeIfAbsent(
+        Map.entry(learner.id(), part), _ -> scores.passOf(learner.id(), model, part));
   }
 
   /**
@@ -67,21 +71,28 @@ final class FinalEvaluation {
         || (assembly.model() instanceof TorchSpec module && module.usesDevice())) {
       return;
     }
-    Map<FinalScores.Pass, Learner> passes = new LinkedHashMap<>();
+    Map<FinalScores.Pass, Learner> distinct = new LinkedHashMap<>();
     for (DataSet part : List.of(assembly.data().test(), validation)) {
-      learners.forEach(learner -> passes.putIfAbsent(passOf(learner, part), learner));
+      learners.forEach(learner -> distinct.putIfAbsent(passOf(learner, part), learner));
     }
     long startNs = clock.nanoTime();
     int firstRows = of(learners.getFirst(), validation).samples();
     double nsPerRow = (double) (clock.nanoTime() - startNs) / Math.max(1, firstRows);
-    long rows = passes.keySet().stream().mapToLong(pass -> pass.rows().size()).sum() - firstRows;
+    long rows = distinct.keySet().stream().mapToLong(pass -> pass.rows().size()).sum() - firstRows;
     if (rows * nsPerRow >= MIN_PARALLEL_NS) {
-      Queue<FinalScores.Pass> waiting = new ConcurrentLinkedQueue<>(passes.keySet());
+      Queue<FinalScores.Pass> waiting = new ConcurrentLinkedQueue<>(distinct.keySet());
       Parallel.forEach(
-          Math.min(Parallel.THREADS, Math.max(1, passes.size() - 1)),
+          Math.min(Parallel.THREADS, Math.max(1, distinct.size() - 1)),
           thread -> {
-            try (Workspace own = thread == 0 ? null : assembly.newWorkspace()) {
-              drain(waiting, passes, own == null ? workspace : own);
+            if (thread == 0) {
+              drain(waiting, distinct, workspace);
+              return;
+            }
+            try (Workspace own = assembly.newWorkspace()) {
+              drain(waiting, distinct, own);
+            } catch (RuntimeException | OutOfMemoryError _) {
+              // A further copy of the model may not fit. The caller computes what is left, and
+              // meets any failure of the model itself.
             }
           });
     }

@@ -317,7 +317,7 @@ public final class VirtualRun {
   }
 
   private DataSet finalValidationRows() {
-    return listener.needsWholeValidationSet() ? assembly.data().validation() : assembly.curvePart();
+    return listener.needsWholeValidationSet() ? assembly.data().validation() : scoring.rows();
   }
 
   private boolean hasModel(Learner learner) {

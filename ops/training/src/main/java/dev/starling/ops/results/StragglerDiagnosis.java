@@ -38,8 +38,7 @@ final class StragglerDiagnosis {
       return Optional.empty();
     }
     MetricsRow last = scored.getLast();
-    // The last row scores the whole validation set and the others a sample, so a rise in the last
-    // row alone proves nothing.
+    // The last row may score more samples than the others, so a rise in it alone proves nothing.
     double endLoss = Math.min(last.loss().median(), scored.get(scored.size() - 2).loss().median());
     int finishedAt =
         (int)
