@@ -74,7 +74,10 @@ public interface VirtualRunListener {
   /** Receives {@link FinalScores#predictionsOf}, which stays valid after the run. */
   default void onPredicted(IntFunction<float[]> byLearner) {}
 
-  /** Returns false if the final validation scores only rank the learners, for which the curve's rows do. */
+  /**
+   * Returns false if the final validation scores only rank the learners, for which the curve's rows
+   * do.
+   */
   default boolean needsWholeValidationSet() {
     return true;
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.starling.data.DataSet;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
+import dev.starling.model.Evaluation;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -92,6 +93,7 @@ class EvaluationSetTest {
       Target target, float[] targets, float[] answers, boolean classifies) {
     int width = answers.length / targets.length;
     DataSet data = new DataSet("d", width, target.classes().size(), answers, targets);
-    return new EvaluationSet(data, target).evaluate(answers, classifies);
+    Evaluation total = new Evaluation(0, classifies ? 0 : Double.NaN, targets.length);
+    return new EvaluationSet(data, target).evaluate(total, targets, answers);
   }
 }

@@ -156,7 +156,9 @@ class ShardedTableTest {
             new TableTask.Predict("softmax", List.of(), theta),
             TableWorkers.NONE);
 
-    assertThat(streamed.total().samples()).isEqualTo(test.size()).isEqualTo(streamed.rows().size());
+    assertThat(streamed.total().samples())
+        .isEqualTo(test.size())
+        .isEqualTo(streamed.targets().length);
     assertThat(streamed.total().accuracy()).isEqualTo(whole.accuracy());
     assertThat(streamed.total().loss()).isCloseTo(whole.loss(), within(1e-6));
   }
