@@ -116,7 +116,7 @@ class Samples:
         if index not in self._on_gpu:
             self._on_gpu[index] = arrays
             if 16 * sum(each.nbytes for each in arrays) <= torch.cuda.mem_get_info(device)[0]:
-                with contextlib.suppress(torch.cuda.OutOfMemoryError):
+                with contextlib.suppress(torch.cuda.OutOfMemoryError):  # type: ignore[arg-type]
                     self._on_gpu[index] = [_moved(each, device) for each in arrays]
         return self._on_gpu[index]
 

@@ -43,8 +43,8 @@ class _Slot:
         self.inputs: list[Tensor] = []
 
     def memory_bytes(self) -> int:
-        return 2 * self.theta.nbytes + sum(each["total_size"] for each in torch.cuda.memory_snapshot()
-                                           if tuple(each["segment_pool_id"]) == tuple(self.pool))
+        return 8 * len(self.theta) + sum(each["total_size"] for each in torch.cuda.memory_snapshot()
+                                         if tuple(each["segment_pool_id"]) == tuple(self.pool))
 
 
 class CudaGraphs:

@@ -105,7 +105,7 @@ class OverlappedVectors(Vectors):
         index = next((index for index, (_, batch) in enumerate(spares) if batch not in self._running), None)
         if index is not None:
             self._vectors[number] = spares.pop(index)[0]
-        elif len(spares) < _MAX_SPARES and has_room(memory.nbytes):
+        elif len(spares) < _MAX_SPARES and has_room(4 * len(memory)):
             self._switch(self._default)
             self._vectors[number] = torch.empty_like(memory)
         else:
