@@ -99,7 +99,7 @@ def main() -> None:
         parser.error(f"{options.folder} has no intact cifar-10-batches-py: unpack {datasets.CIFAR10.url} there")
 
     run = starling.simulate(
-        train, test=test, validation="none", model=create_resnet20, device=options.device, cuda_graphs=True,
+        train, test=test, validation="none", model=create_resnet20, device=options.device,
         algorithm=options.algorithm, learners=16, topology="ring", split=f"equal-dirichlet:{options.alpha}",
         seed=options.seed, updates=options.updates, batch=32, optimizer="sgd", lr=0.1, step_schedule="multistep",
         steps__milestones=[0.5, 0.75], steps__gamma=0.1, steps__weight_decay=0, steps__objective="per-learner",

@@ -1,7 +1,7 @@
 """The Python side of Java's `PythonProcess`, which describes the protocol.
 
 A role is a module of this package with a class `Session`, a subclass of `BaseSession`. Java calls its methods with one
-`bytes` argument, and gets their result, a `Reply`.
+`bytes` argument, and gets their result: `bytes`, `str` or None.
 """
 from __future__ import annotations
 
@@ -18,14 +18,10 @@ import struct
 import sys
 import threading
 import traceback
-from concurrent.futures import Future, ThreadPoolExecutor
-from typing import Any, Callable, Union
+from typing import Any
 
 _REQUEST = struct.Struct(">HI")
 _REPLY = struct.Struct(">?I")
-
-# A function waits for the result in another thread, while the next requests are served.
-Reply = Union[bytes, str, None, Callable[[], bytes]]
 
 
 class Refusal(Exception):
@@ -38,8 +34,6 @@ class Channel:
     def __init__(self) -> None:
         self._requests, self._replies = os.fdopen(os.dup(0), "rb"), os.fdopen(os.dup(1), "wb")
         self._nothing = os.open(os.devnull, os.O_RDWR)
-        self._sender = ThreadPoolExecutor(1)
-        self._last_sent: Future[None] | None = None
         self._main_thread = threading.get_ident()
         os.dup2(self._nothing, 0)
         os.dup2(2, 1)
@@ -70,19 +64,7 @@ class Channel:
         name, argument = _REQUEST.unpack(header)
         return self._requests.read(name).decode(), self._requests.read(argument)
 
-    def send(self, result: Reply, failed: bool = False) -> None:
-        """Replies arrive in the order of these calls."""
-        if callable(result) or not (self._last_sent is None or self._last_sent.done()):
-            self._last_sent = self._sender.submit(self._send_now, result, failed)
-        else:
-            self._send_now(result, failed)
-
-    def _send_now(self, result: Reply, failed: bool) -> None:
-        if callable(result):
-            try:
-                result = result()
-            except Exception as error:
-                result, failed = describe(error), True
+    def send(self, result: bytes | str | None, failed: bool = False) -> None:
         data = result.encode(errors="replace") if isinstance(result, str) else result or b""
         self.write(_REPLY.pack(failed, len(data)) + data)
 
@@ -101,9 +83,6 @@ class BaseSession:
 
     def _close(self) -> None:
         """Ends the session. Java does not wait for it."""
-
-    def _before_call(self, method: str) -> None:
-        """Precedes each of Java's calls."""
 
     def _after_reply(self) -> None:
         """Works while Java does. An exception ends the process."""
@@ -185,7 +164,6 @@ def main() -> None:
                 session = importlib.import_module(role).Session(channel)
                 channel.send(None)
             else:
-                getattr(session, "_before_call")(method)
                 channel.send(getattr(session, method)(argument))
         except BaseException as error:
             channel.send(describe(error), failed=True)

@@ -2,7 +2,6 @@
 from __future__ import annotations
 
 import bisect
-import contextlib
 import itertools
 import json
 import math
@@ -45,7 +44,6 @@ class Samples:
         if end > len(memory):
             raise Refusal(f"{path} is truncated: it ends in the middle of its data")
         self._sets = [StoredSet(*values) for values in pickle.loads(blocks[0], buffers=blocks[1:])]
-        self._on_gpu: dict[int, Sequence[Any]] = {}
         self._names = [name for name in ("train", "validation", "test") if header[name]]
         self._starts = [0, *itertools.accumulate(each.size for each in self._sets)]
         self._is_labelled, self._is_custom = is_labelled, "lossBatch" in header
@@ -95,8 +93,8 @@ class Samples:
             inputs, labels = read_ahead(rows.tolist()) or self.collated(rows.tolist())
         else:
             rows = rows - self._starts[index] if index else rows
-            inputs = [each.index_select(0, rows.to(each.device)) if isinstance(each, Tensor)
-                      else _tensor(each[rows.numpy()]) for each in self._arrays(index, device)]
+            inputs = [each.index_select(0, rows) if isinstance(each, Tensor) else _tensor(each[rows.numpy()])
+                      for each in stored.inputs]
             if stored.labels is not None:
                 labels = stored.labels[rows.numpy()].tolist()
         inputs = map_tensors(inputs, lambda tensor: converted(tensor, device or tensor.device))
@@ -104,21 +102,6 @@ class Samples:
             return Batch([inputs], targets, is_custom=True)
         batch = Batch(inputs, targets, weights, label_shape=self._sets[0].label_shape)
         return batch if labels is None else self._with_labels(batch, labels, stored, device)
-
-    def _arrays(self, index: int, device: torch.device | None) -> Sequence[Any]:
-        """Moves the arrays of a set to a GPU, if they take at most a sixteenth of its free memory.
-
-        Each worker on that GPU has its own copy.
-        """
-        arrays = self._sets[index].inputs
-        if device is None or device.type != "cuda":
-            return arrays
-        if index not in self._on_gpu:
-            self._on_gpu[index] = arrays
-            if 16 * sum(each.nbytes for each in arrays) <= torch.cuda.mem_get_info(device)[0]:
-                with contextlib.suppress(torch.cuda.OutOfMemoryError):  # type: ignore[arg-type]
-                    self._on_gpu[index] = [_moved(each, device) for each in arrays]
-        return self._on_gpu[index]
 
     def _with_labels(self, batch: Batch, labels: list[Any], stored: StoredSet, device: torch.device | None) -> Batch:
         if not self._indices:
@@ -177,13 +160,6 @@ def _item(label: Any) -> Any:
     while isinstance(label, (list, tuple)):
         label, = label
     return label.item() if hasattr(label, "item") else label
-
-
-def _moved(array: Any, device: torch.device) -> Any:
-    """Leaves what a GPU cannot index: texts, and unsigned integers of several bytes."""
-    values = array if isinstance(array, Tensor) else _tensor(array)
-    can_index = isinstance(values, Tensor) and (values.is_signed() or values.element_size() == 1)
-    return values.to(device) if can_index else array
 
 
 def _tensor(array: Any) -> Any:

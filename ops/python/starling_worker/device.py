@@ -22,8 +22,6 @@ def choose(name: str, has_learners: bool, undo: contextlib.ExitStack) -> torch.d
         raise Refusal(f"device={name} is no device of PyTorch: write cpu, cuda or cuda:N") from None
     if device.type == "cpu":
         return None
-    # With the default of 8, streams share their queues in the driver, and wait for each other.
-    os.environ.setdefault("CUDA_DEVICE_MAX_CONNECTIONS", "32")
     backend = getattr(torch, device.type, None)
     count = backend.device_count() if backend and backend.is_available() else 0
     index = device.index

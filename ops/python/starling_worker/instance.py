@@ -24,6 +24,7 @@ class Recipe(NamedTuple):
     classes: int
     device: torch.device | None
     autocast: torch.dtype | None = None
+    wants_graphs: bool = False
 
     def seed(self, seed: int) -> None:
         seed_generators(seed)

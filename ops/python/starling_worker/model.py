@@ -12,7 +12,7 @@ import sys
 import warnings
 from typing import Any, Callable
 
-from . import BaseSession, Channel, Refusal, Reply, code, remove_openmp_file, texts
+from . import BaseSession, Channel, Refusal, code, remove_openmp_file, texts
 
 try:
     import torch
@@ -23,15 +23,13 @@ except ModuleNotFoundError as missing:
 from . import device as devices
 from .check import Check
 from .dataset import Samples
-from .graphs import CudaGraphs
 from .instance import Instance, Recipe
 from .metrics import MetricsPass
 from .objective import Batch
 from .optimizers import LearnerOptimizers
 from .prefetch import Prefetcher, Reader
-from .queued import QueuedTraining, encode_loss
+from .queued import QueuedTraining
 from .replica import Repeat, Replica
-from .streams import OverlappedVectors
 from .vectors import UserFailure, Vectors
 
 # The seed, the learner, the number of rows, and whether they have weights.
@@ -61,7 +59,6 @@ class Session(BaseSession):
     def __init__(self, channel: Channel) -> None:
         super().__init__(channel)
         self._undo = contextlib.ExitStack()
-        self._vectors = Vectors(None, self._train_queued, self._call_queued)
         self._samples: Samples | None = None
         self._prefetcher = Prefetcher(self._open_reader)
         self._undo.callback(lambda: self._prefetcher.close())
@@ -78,12 +75,10 @@ class Session(BaseSession):
         if options.get("device", "cpu") != "cpu":
             devices.prefer_deterministic_kernels(self._undo)
         device = devices.choose(options.get("device", "cpu"), has_learners == "true", self._undo)
-        uses_graphs = (options.get("cuda-graphs") == "on" and has_learners == "true"
-                       and device is not None and device.type == "cuda")
-        self._vectors = (OverlappedVectors if uses_graphs else Vectors)(device, self._train_queued, self._call_queued)
-        self._undo.callback(self._vectors.settle)
+        self._vectors = Vectors(device, self._train_queued, self._call_queued)
         autocast = getattr(torch, options["autocast"]) if "autocast" in options else None
-        self._recipe = Recipe(name, options.get("loss"), int(features), int(classes), device, autocast)
+        wants_graphs = options.get("cuda-graphs") == "on" and has_learners == "true"
+        self._recipe = Recipe(name, options.get("loss"), int(features), int(classes), device, autocast, wants_graphs)
         self._seed, self._optimizer_name = int(seed), options.get("optimizer")
         # What the file draws at its top level must not depend on the run that loads it first.
         self._recipe.seed(0)
@@ -112,14 +107,7 @@ class Session(BaseSession):
         self._rows = functools.lru_cache(4)(lambda rows: (features[:rows], targets[:rows]))
         self._predictions = predictions.view(-1, max(1, self._recipe.classes))
         self._replica.bind(self._theta, gradient)
-        graphs = (CudaGraphs(self._replica, self._vectors, addresses[:2], length)
-                  if isinstance(self._vectors, OverlappedVectors) else None)
-        self._queued = QueuedTraining(self._replica, self._vectors, self._theta, graphs, self._read_queued,
-                                      self._note_missing)
-
-    def _before_call(self, method: str) -> None:
-        if method != "queue":
-            self._vectors.settle()
+        self._queued = QueuedTraining(self._replica, self._vectors, self._theta, self._step_on)
 
     def _close(self) -> None:
         self._undo.close()
@@ -151,9 +139,9 @@ class Session(BaseSession):
             return None
         self._has_trained = True
         self._note_missing(learner, missing)
-        return encode_loss(loss, missing)
+        return _reply(loss, missing)
 
-    def queue(self, operations: bytes) -> Reply:
+    def queue(self, operations: bytes) -> bytes | None:
         return self._vectors.run(operations)
 
     def _call_queued(self, request: bytearray) -> bytes:
@@ -169,10 +157,10 @@ class Session(BaseSession):
         from .hosted_algorithm import HostedAlgorithm
         return HostedAlgorithm(self, self._vectors, self._recipe.seed, self._undo)
 
-    def _train_queued(self, address: int, request: bytearray) -> Reply:
-        return self._queued.train(address, request)
+    def _train_queued(self, address: int, request: bytearray) -> bytes:
+        return _reply(*self._queued.train(address, request))
 
-    def _read_queued(self, request: bytearray) -> tuple[int, Batch]:
+    def _step_on(self, request: bytearray) -> tuple[int, float, list[int]]:
         """The inputs, the targets and the weights follow the request, since Java is already at a later batch. Then may
         come the seed and the row numbers of the learner's next batch.
         """
@@ -181,12 +169,13 @@ class Session(BaseSession):
         for memory, values in zip(self.shared, (rows * self._recipe.features, rows, rows)):
             memory[:4 * values] = memoryview(request)[start:start + 4 * values]
             start += 4 * values
-        self._recipe.seed(seed)
-        batch = self._batch(rows, is_weighted, functools.partial(self._prefetcher.take, learner, seed))
+        read_ahead = functools.partial(self._prefetcher.take, learner, seed)
+        result = self._replica.train(learner, seed, lambda: self._batch(rows, is_weighted, read_ahead))
         if start < len(request) and self._samples is not None and self._samples.trains_on_dataset:
             next_seed, *next_rows = struct.unpack_from(f"=Q{rows}i", request, start)
             self._prefetcher.start(learner, next_seed, next_rows)
-        return learner, batch
+        self._note_missing(learner, result[1])
+        return learner, *result
 
     def _note_missing(self, learner: int, missing: list[int]) -> None:
         if self._optimizer_name:
@@ -271,3 +260,7 @@ class Session(BaseSession):
         if self._samples is not None:
             return self._samples.batch(features[:, _ROW_FEATURE].long(), targets, weights, device, read_ahead)
         return Batch((features.detach() if device is None else features.to(device),), targets, weights)
+
+
+def _reply(loss: float, missing: list[int]) -> bytes:
+    return _LOSS.pack(loss) + struct.pack(f">{len(missing)}i", *missing) if missing else _LOSS.pack(loss)

@@ -11,6 +11,7 @@ from torch import Tensor, nn
 from torch.utils._pytree import tree_flatten
 
 from . import Refusal
+from .graphs import CudaGraphs
 from .instance import Instance, Recipe
 from .metrics import MetricsPass
 from .objective import Batch, Objective
@@ -60,6 +61,8 @@ class Replica:
         self._state = ModuleState(Contents(self.instance.roots), self.tensors.bound_ids)
         self._undo.callback(self.discard_changes)
         self._one = torch.ones((), device=self.recipe.device)
+        uses_graphs = self.recipe.wants_graphs and theta.is_cuda
+        self._graphs = CudaGraphs(self.recipe.name, theta, self._captured_gradient) if uses_graphs else None
 
     def close(self) -> None:
         self._undo.close()
@@ -74,10 +77,9 @@ class Replica:
         If it returns, call `end_batch` next.
         """
         self.recipe.seed(seed)
-        return self.train_on(learner, read())
-
-    def train_on(self, learner: int, batch: Batch) -> tuple[float, list[int]]:
-        """Like `train`, for a caller that has seeded the generators, and has then read the batch."""
+        batch = read()
+        if self._graphs is not None and (replayed := self._replay(self._graphs, batch)) is not None:
+            return replayed
         self.tensors.pull()
         try:
             self._state.put(self._learners.get(learner, {}))
@@ -106,18 +108,16 @@ class Replica:
                 (loss,), (self._one,), False, False, (), allow_unreachable=True, accumulate_grad=True)
         return output, loss
 
-    def require_no_other_state(self) -> None:
-        """Refuses a module whose training has so far changed anything outside θ."""
+    def _replay(self, graphs: CudaGraphs, batch: Batch) -> tuple[float, list[int]] | None:
         if self._learners:
             names = ", ".join(self._state.names(next(iter(self._learners.values())))[:10])
             raise Refusal(f"{self.recipe.name} changes state outside its state_dict ({names}), which a CUDA graph would"
                           " not repeat: keep it in buffers, or remove the option cuda-graphs")
+        return graphs.train(batch)
 
-    def gradient_at(self, theta: Tensor, gradient: Tensor, batch: Batch) -> tuple[Tensor, list[int]]:
-        """Like `train_on` in two other vectors, without waiting for the device. It keeps no learner's state."""
-        with self.tensors.bound_to(theta, gradient):
-            self.tensors.pull()
-            return self._backward(batch)[1].detach(), self.tensors.collect()
+    def _captured_gradient(self, batch: Batch) -> tuple[Tensor, list[int]]:
+        self.tensors.pull()
+        return self._backward(batch)[1].detach(), self.tensors.collect()
 
     def outside_tensors(self) -> set[Tensor]:
         """Returns what the loss of the open batch gives a gradient, but neither θ nor the module holds."""

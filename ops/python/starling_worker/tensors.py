@@ -89,37 +89,20 @@ class ModuleTensors:
 
     def bind(self, theta: Tensor, gradient: Tensor, device: torch.device | None) -> None:
         """Java's vectors may be longer than the parts."""
-        for identity, (tensor, values) in self._originals.items():
-            if identity not in self.bound_ids:
-                tensor.data = converted(values, device)
-        self._point_at(theta, gradient)
-        move_attributes(self._others, device)
-
-    @contextlib.contextmanager
-    def bound_to(self, theta: Tensor, gradient: Tensor) -> Iterator[None]:
-        """Uses two other vectors within the block."""
-        before = dict(vars(self))
-        try:
-            self._point_at(theta, gradient)
-            yield
-        finally:
-            vars(self).update(before)
-            self.rebind()
-
-    def _point_at(self, theta: Tensor, gradient: Tensor) -> None:
         length = sum(part.length for part in self.parts)
         self.theta, self.gradient = theta[:length], gradient[:length]
         views, slopes = self._views(self.theta), self._views(self.gradient)
         self._words = []
         for part in self.parts:
             if part.role == "ENCODED":
-                words, tensor = torch.zeros(part.length, dtype=torch.int16, device=theta.device), part.tensor
+                words, tensor = torch.zeros(part.length, dtype=torch.int16, device=device), part.tensor
                 self._words.append((views[id(tensor)], words))
                 content = words.view(torch.uint8)[:_bytes_in_use(tensor)]
                 views[id(tensor)] = content.view(_type_in_use(tensor)).view(tensor.shape)
-        for identity, view in views.items():
+        for identity, (tensor, values) in self._originals.items():
             # Assigning to data keeps the tensor's identity, and so its hooks, its ties and its own version counter.
-            self._originals[identity][0].data = view
+            tensor.data = views[identity] if identity in views else converted(values, device)
+        move_attributes(self._others, device)
         self._bound = [(self._originals[identity][0], view) for identity, view in views.items()]
         self._tensors = [tensor for tensor, _ in self._bound]
         self._signature = self._current_signature()

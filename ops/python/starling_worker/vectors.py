@@ -8,17 +8,13 @@ from typing import Any, Callable, Sequence
 import torch
 from torch import Tensor
 
-from . import Refusal, Reply
+from . import Refusal
 
 _HEAD = struct.Struct("=ii")
 _NUMBER = struct.Struct("=d")
-OFFSET_BITS = 32
+_OFFSET_BITS = 32
 
 Ranges = Sequence[tuple[int, int]]
-
-
-def copy_values(x: Tensor, y: Tensor) -> None:
-    y.copy_(x)
 
 
 def _clamp(a: Tensor, b: Tensor, x: Tensor) -> None:
@@ -43,7 +39,7 @@ _OPERATIONS: list[tuple[int, int, Any]] = [
     (1, 0, "_write"),
     (1, 0, "_read"),
     (1, 1, Tensor.fill_),
-    (2, 0, copy_values),
+    (2, 0, lambda x, y: y.copy_(x)),
     (1, 1, Tensor.mul_),
     (2, 1, lambda x, y, a: y.add_(x, alpha=a)),
     (2, 1, lambda x, y, w: y.lerp_(x, w)),
@@ -71,7 +67,7 @@ class Vectors:
             of the others.
     """
 
-    def __init__(self, device: torch.device | None, train: Callable[[int, bytearray], Reply],
+    def __init__(self, device: torch.device | None, train: Callable[[int, bytearray], bytes],
                  call: Callable[[bytearray], bytes]) -> None:
         """Both functions return the reply.
 
@@ -85,26 +81,18 @@ class Vectors:
         self._mask: Ranges | None = None
         self._is_broken = False
         # Slicing takes as long as an operation on a GPU.
-        self._cached_view = functools.lru_cache(4096)(Tensor.narrow)
+        self._cached_view = functools.lru_cache(4096)(self._new_view)
         self._request, self._at = memoryview(b""), 0
 
     def view(self, address: int, count: int) -> Tensor:
         """A negative number is that of a scratch vector, which each write replaces."""
-        number, offset = divmod(address, 1 << OFFSET_BITS)
-        vector = self._vectors[number]
-        return vector.narrow(0, offset, count) if address < 0 else self._cached_view(vector, 0, offset, count)
+        return self._new_view(address, count) if address < 0 else self._cached_view(address, count)
 
-    def settle(self) -> None:
-        """Lets the code that follows use any vector."""
+    def _new_view(self, address: int, count: int) -> Tensor:
+        number, offset = divmod(address, 1 << _OFFSET_BITS)
+        return self._vectors[number][offset:offset + count]
 
-    def later(self, number: Tensor, encode: Callable[[float], bytes]) -> Reply:
-        """Returns a number that the latest operation has computed, as a reply."""
-        return encode(number.item())
-
-    def _prepare(self, action: Any, count: int, addresses: Sequence[int]) -> None:
-        """Precedes each operation."""
-
-    def run(self, request: bytes) -> Reply:
+    def run(self, request: bytes) -> bytes | None:
         """Returns the result of the last operation, which is the only one that may have any."""
         if self._is_broken:
             raise Refusal("an earlier operation on the device has failed")
@@ -120,12 +108,11 @@ class Vectors:
             raise
         return result
 
-    def _run_next(self) -> Reply:
+    def _run_next(self) -> bytes | None:
         code, count = _HEAD.unpack_from(self._request, self._at)
         arguments = _ARGUMENTS[code].unpack_from(self._request, self._at + _HEAD.size)
         self._at += _HEAD.size + _ARGUMENTS[code].size
         addresses, _, action = _OPERATIONS[code]
-        self._prepare(action, count, arguments[:addresses])
         if isinstance(action, str):
             return getattr(self, action)(count, *arguments)
         for offset, length in ((0, count),) if self._mask is None else self._mask:
@@ -138,7 +125,7 @@ class Vectors:
 
     def _allocate(self, count: int, address: int) -> None:
         try:
-            self._vectors[address >> OFFSET_BITS] = torch.zeros(count, dtype=torch.float32, device=self._device)
+            self._vectors[address >> _OFFSET_BITS] = torch.zeros(count, dtype=torch.float32, device=self._device)
         except RuntimeError as error:
             held = sum(map(len, self._vectors.values()))
             raise Refusal(f"the device {self._device or 'cpu'} has no room for another vector of {4 * count >> 20} MiB"
@@ -146,13 +133,13 @@ class Vectors:
                           f" optimizer with less state ({str(error).splitlines()[0]})") from None
 
     def _free(self, _: int, address: int) -> None:
-        del self._vectors[address >> OFFSET_BITS]
+        del self._vectors[address >> _OFFSET_BITS]
         self._cached_view.cache_clear()
 
     def _write(self, count: int, address: int) -> None:
         values = torch.frombuffer(self._payload(4 * count), dtype=torch.float32) if count else torch.empty(0)
         if address < 0:
-            self._vectors[address >> OFFSET_BITS] = values.to(self._device or "cpu")
+            self._vectors[address >> _OFFSET_BITS] = values.to(self._device or "cpu")
         else:
             self.view(address, count).copy_(values)
 
@@ -161,17 +148,17 @@ class Vectors:
         torch.frombuffer(values, dtype=torch.float32).copy_(self.view(address, count))
         return values
 
-    def _dot(self, count: int, x: int, y: int) -> Reply:
-        return self.later(self.view(x, count).dot(self.view(y, count)), _NUMBER.pack)
+    def _dot(self, count: int, x: int, y: int) -> bytes:
+        return _NUMBER.pack(self.view(x, count).dot(self.view(y, count)).item())
 
-    def _absolute_sum(self, count: int, x: int) -> Reply:
-        return self.later(self.view(x, count).abs().sum(), _NUMBER.pack)
+    def _absolute_sum(self, count: int, x: int) -> bytes:
+        return _NUMBER.pack(self.view(x, count).abs().sum().item())
 
     def _select(self, learner: int) -> None:
         """A learner without a batch in this process, as after a resume, has all gradients."""
         self._mask = self.masks.get(learner, None if learner >= 0 else ())
 
-    def _train(self, size: int, address: int) -> Reply:
+    def _train(self, size: int, address: int) -> bytes:
         return self._train_at(address, self._payload(size))
 
     def _call(self, size: int) -> bytes:

@@ -12,9 +12,8 @@ pytestmark = pytest.mark.skipif(not torch.cuda.is_available(), reason="platform:
 
 def theta(folder, model, **options):
     x = torch.randn(600, 64, generator=torch.Generator().manual_seed(1))
-    options = {"learners": 3, "updates": 20, "lr": 0.05, **options}
-    run = starling.simulate((x, x[:, :3].argmax(1)), model=model, device="cuda", no_baselines=True,
-                            output__report=False, out=folder / "run", **options)
+    run = starling.simulate((x, x[:, :3].argmax(1)), model=model, device="cuda", learners=3, updates=20, lr=0.05,
+                            no_baselines=True, output__report=False, out=folder / "run", **options)
     return np.load(run.model.path)
 
 
@@ -38,33 +37,6 @@ class Recurrent(nn.Module):
 def test_graphs_give_the_same_parameters(tmp_path, model, options):
     graphed, plain = (theta(tmp_path / str(each), model, cuda_graphs=each, **options) for each in (True, False))
     np.testing.assert_allclose(graphed, plain, atol=1e-5)
-
-
-def deep():
-    """Keeps the GPU busy for longer than Python takes to start the next batch."""
-    blocks = [nn.Sequential(nn.Conv2d(32, 32, 3, padding=1), nn.BatchNorm2d(32), nn.ReLU(), nn.Dropout(0.02))
-              for _ in range(24)]
-    return nn.Sequential(nn.Unflatten(1, (1, 8, 8)), nn.Conv2d(1, 32, 1), *blocks, nn.Flatten(), nn.Linear(2048, 3))
-
-
-@pytest.mark.parametrize("algorithm, optimizer", [
-    ("anchored-gossip", "momentum"), ("primal-gossip", "adam"), ("gossip", "adam"), ("dsgd", "sgd"),
-    ("gradient-tracking", "sgd"), ("qg-dmsgd", "sgd")])
-def test_overlapping_learners_give_the_bits_of_learners_that_take_turns(tmp_path, algorithm, optimizer):
-    graphed, plain = (theta(tmp_path / str(each), deep, cuda_graphs=each, algorithm=algorithm, optimizer=optimizer,
-                            learners=20, topology="ring", lr=0.002) for each in (True, False))
-    np.testing.assert_array_equal(graphed, plain)
-
-
-def test_a_replayed_batch_that_gives_nan_is_discarded_like_any_other(tmp_path):
-    class Fragile(nn.Linear):
-        def forward(self, x):
-            return super().forward(x) * (x[0, 0] + 2).sqrt()
-
-    graphed, plain = (theta(tmp_path / str(each), lambda: Fragile(64, 3), cuda_graphs=each, algorithm="gossip",
-                            learners=8, updates=100) for each in (True, False))
-    assert np.isfinite(graphed).all()
-    np.testing.assert_array_equal(graphed, plain)
 
 
 @pytest.mark.parametrize("extra, message", [
