@@ -220,6 +220,7 @@ class ModuleTensors:
     def _adopt_changes(self) -> None:
         """Takes the values of tensors that were given other memory, or replaced, where most change in place."""
         if self._current_signature() != self._signature:
+            self._require_ties()
             for tensor, view in self._bound:
                 values, tensor.data = tensor.data, view
                 if not self._adopt(tensor, values):
@@ -230,6 +231,16 @@ class ModuleTensors:
             if key not in store or store[key] is not tensor:
                 if self._adopt(tensor, store[key] if key in store else None):
                     store[key] = tensor
+
+    def _require_ties(self) -> None:
+        """PyTorch would train the two apart from now on, but θ has one place for both."""
+        for alias in self._aliases:
+            tensor, owner = alias.tensor, alias.owner
+            is_tied = tensor.data_ptr() == owner.data_ptr() + alias.offset * tensor.element_size()
+            if not is_tied and tensor.requires_grad and id(tensor) in self._names:
+                raise Refusal(f"{self._names[id(tensor)]} shares its memory with {self._names[id(owner)]}, but training"
+                              " assigns to the data of one of them, which unties them in PyTorch: change it in place,"
+                              " as with weight.data.copy_(values), or give each its own memory from the start")
 
     def _adopt(self, tensor: Tensor, values: Tensor | None) -> bool:
         """Returns False if an encoded tensor has another shape now, and so becomes a part of the learner's state."""
