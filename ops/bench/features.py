@@ -47,7 +47,7 @@ class Rule(starling.GossipAlgorithm):
         model += 0.5 * (message - model)
 
 class Arrays(starling.GossipAlgorithm):
-    def make_message(self, model):
+    def make_message(self, model, peer):
         return {"model": model.astype("float16")}
 
     def on_message(self, model, message, sender, age):
