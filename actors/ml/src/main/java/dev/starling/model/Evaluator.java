@@ -38,7 +38,7 @@ public final class Evaluator {
    */
   public static Evaluation evaluate(
       Model model, ParameterVector theta, DataSet data, Batch batch, float[] kept) {
-    ObjIntConsumer<float[]> keeper =
+    ObjIntConsumer<float[]> store =
         (outputs, first) -> {
           int width = model.outputs();
           System.arraycopy(outputs, 0, kept, data.size() + first * width, batch.rows() * width);
@@ -49,7 +49,7 @@ public final class Evaluator {
     return withMetrics(
             model,
             data,
-            () -> accumulate(model, theta, data, batch, ScoreAccumulator.UNWEIGHTED, false, keeper))
+            () -> accumulate(model, theta, data, batch, ScoreAccumulator.UNWEIGHTED, false, store))
         .evaluation();
   }
 
