@@ -96,6 +96,9 @@
     <commons-codec.version>1.23.0</commons-codec.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <xz.version>1.13</xz.version>
+    <!-- Compressed with Zstandard's long window, ND4J's native library takes less than half the space in the
+         archive. -->
+    <zstd.version>1.6.0-3</zstd.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <!-- Edit distances, by which errors suggest the name that was meant. -->
@@ -119,6 +122,7 @@
     <!-- The build of ND4J that goes beside the generic one; empty for none. -->
     <nd4j.extension>-avx2</nd4j.extension>
     <archive.format>tar.gz</archive.format>
+    <zstd.platform>linux_amd64</zstd.platform>
 
     <!-- Aeron, Akka and JavaCPP reach into the JDK; every JVM that runs Starling, tests included, gets these. -->
     <starling.jvm.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/java.util.zip=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dorg.bytedeco.javacpp.maxphysicalbytes=0</starling.jvm.flags>
@@ -294,6 +298,17 @@
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
         <version>${xz.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd.version}</version>
+        <classifier>${zstd.platform}</classifier>
       </dependency>
       <dependency>
         <groupId>org.apache.parquet</groupId>
@@ -778,6 +793,7 @@
         <platform.os>windows</platform.os>
         <nd4j.extension />
         <archive.format>zip</archive.format>
+        <zstd.platform>win_amd64</zstd.platform>
       </properties>
     </profile>
     <profile>
@@ -791,6 +807,7 @@
         <platform.name>${javacpp.platform}</platform.name>
         <nd4j.extension />
         <archive.format>tar.gz</archive.format>
+        <zstd.platform>linux_amd64</zstd.platform>
       </properties>
     </profile>
     <profile>
@@ -815,6 +832,7 @@
       </activation>
       <properties>
         <archive.format>zip</archive.format>
+        <zstd.platform>win_amd64</zstd.platform>
       </properties>
     </profile>
     <profile>

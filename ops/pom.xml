@@ -14,6 +14,7 @@
     <test.jvm.flags>${short.lived.jvm.flags}</test.jvm.flags>
     <!-- Holds starling-ops.jar and lib, from which the archive is made. -->
     <dist.directory>${project.build.directory}</dist.directory>
+    <assembly.skipAssembly>false</assembly.skipAssembly>
     <test.classes.directory>${project.build.directory}/test-classes</test.classes.directory>
   </properties>
 
@@ -25,6 +26,14 @@
     <dependency>
       <groupId>dev.starling</groupId>
       <artifactId>starling-api</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Decompresses ND4J's libraries in the archives for Linux and Windows on x86-64; left out of the others. -->
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+      <classifier>${zstd.platform}</classifier>
+      <scope>runtime</scope>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>dev.starling</groupId>
@@ -150,7 +159,32 @@
               </arguments>
             </configuration>
           </execution>
+          <execution>
+            <!-- Halves ND4J's jars for Linux and Windows on x86-64, which would be most of the archive. -->
+            <id>compressed-natives</id>
+            <phase>package</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <mainClass>dev.starling.ops.CompressedNatives</mainClass>
+              <includePluginDependencies>true</includePluginDependencies>
+              <arguments>
+                <argument>${dist.directory}/lib</argument>
+                <argument>${dist.directory}/compressed</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
+        <dependencies>
+          <dependency>
+            <!-- With the native code for whichever machine builds. -->
+            <groupId>com.github.luben</groupId>
+            <artifactId>zstd-jni</artifactId>
+            <version>${zstd.version}</version>
+          </dependency>
+        </dependencies>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -131,6 +131,12 @@
       <artifactId>agrona</artifactId>
     </dependency>
     <dependency>
+      <!-- Only the archive holds compressed libraries. -->
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-actor-typed_${scala.binary}</artifactId>
       <optional>true</optional>

@@ -15,6 +15,22 @@
     <fileSet>
       <directory>${dist.directory}/lib</directory>
       <outputDirectory>lib</outputDirectory>
+      <excludes>
+        <exclude>nd4j-native-${nd4j.version}-linux-x86_64*.jar</exclude>
+        <exclude>nd4j-native-${nd4j.version}-windows-x86_64.jar</exclude>
+        <exclude>zstd-jni-*.jar</exclude>
+      </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <!-- In place of the jars excluded above; empty for other platforms. -->
+      <directory>${dist.directory}/compressed</directory>
+      <outputDirectory>lib</outputDirectory>
+      <includes>
+        <include>nd4j-native-${nd4j.version}-*.jar</include>
+        <include>zstd-jni-${zstd.version}-*.jar</include>
+      </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
@@ -38,7 +54,7 @@
         <include>backend/*.py</include>
         <include>starling/**/*.py</include>
         <include>starling/py.typed</include>
-        <include>examples/*.py</include>
+        <include>examples/**/*.py</include>
         <include>examples/README.md</include>
       </includes>
       <fileMode>0644</fileMode>
@@ -65,7 +81,7 @@
         <include>docs/**</include>
         <!-- The manual links to these paths. -->
         <include>ops/bench/README.md</include>
-        <include>ops/python/examples/*.py</include>
+        <include>ops/python/examples/**/*.py</include>
         <include>ops/python/examples/README.md</include>
         <include>sim/experiments/README.md</include>
       </includes>

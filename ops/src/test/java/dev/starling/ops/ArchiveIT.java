@@ -138,6 +138,7 @@ class ArchiveIT {
         .isEmpty();
     assertThat(
             globs.stream()
+                .filter(glob -> isLinuxX86() || !glob.equals("zstd-jni"))
                 .filter(glob -> libraries.stream().noneMatch(name -> matches(glob, name))))
         .as("libraries in NOTICE that the archive does not hold")
         .isEmpty();
@@ -178,9 +179,9 @@ class ArchiveIT {
   }
 
   @Test
-  void shouldBeAtMost280Megabytes() throws IOException {
+  void shouldBeAtMost175Megabytes() throws IOException {
     assertThat(Files.size(Installation.archive(Loader.getPlatform())))
-        .isLessThanOrEqualTo(280_000_000);
+        .isLessThanOrEqualTo(175_000_000);
   }
 
   /** With {@code UseAVX=1} HotSpot reports a processor without AVX2. */
