@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  *
  * <pre>
  *  free space   one machine   pushes among 4 machines   among 16 machines
- *  64 MiB       3             3                         2
+ *  64 MiB       3             3                         1
  *  256 MiB      34            34                        15
  *  1 GiB        162           162                       79
  *  4 GiB        256           256                       256
@@ -153,8 +153,7 @@ public record TransportBudget(long availableBytes) {
 
   /**
    * Returns a node's lanes in a run, reduced until its streams to other nodes of its size fit the
-   * budget. They are never reduced below the most that version 0.5 accepted in this space, which
-   * was a log for each pair of the lanes of {@link #PLANNED_NODES}.
+   * budget. One lane always remains.
    *
    * @param nodeLanes all lanes of the node
    * @param localNodes the nodes on its machine, including itself
@@ -166,8 +165,7 @@ public record TransportBudget(long availableBytes) {
       return wanted;
     }
     long bytes = logBudgetBytes(bytesBesideOwnLogs(Collections.nCopies(localNodes, nodeLanes)));
-    int least = Math.max(1, (int) Math.sqrt(maxLanes()) / PLANNED_NODES);
-    int lanes = (int) Math.max(least, bytes / logBytes(MIN_TERM_BYTES) / logsPerLane);
+    int lanes = (int) Math.max(1, bytes / logBytes(MIN_TERM_BYTES) / logsPerLane);
     return lanes >= wanted.occupied()
         ? wanted
         : new LaneUse(lanes, lanes, wanted.lanes() - lanes, wanted.exchanges());

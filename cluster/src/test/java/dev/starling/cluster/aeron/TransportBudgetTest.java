@@ -102,7 +102,7 @@ class TransportBudgetTest {
   /** The figures in the Javadoc of {@link TransportBudget}. */
   @Test
   void shouldGiveTheLanesThatTheJavadocStates() {
-    assertThat(lanesByDefaultAndAmongMachines(64 * MIB)).containsExactly(3, 3, 2);
+    assertThat(lanesByDefaultAndAmongMachines(64 * MIB)).containsExactly(3, 3, 1);
     assertThat(lanesByDefaultAndAmongMachines(256 * MIB)).containsExactly(34, 34, 15);
     assertThat(lanesByDefaultAndAmongMachines(GIB)).containsExactly(162, 162, 79);
     assertThat(lanesByDefaultAndAmongMachines(4 * GIB)).containsExactly(256, 256, 256);
@@ -122,10 +122,8 @@ class TransportBudgetTest {
   }
 
   @Test
-  void shouldNeverLeaveARunFewerLanesThanVersion05Accepted() {
-    assertThat(List.of(64 * MIB, GIB, 4 * GIB, 8 * GIB))
-        .map(bytes -> new TransportBudget(bytes).fit(LaneUse.of(64), 64, 8, 1000).lanes())
-        .containsExactly(2, 17, 36, 51);
+  void shouldLeaveARunOneLaneIfNoneFits() {
+    assertThat(new TransportBudget(GIB).fit(LaneUse.of(64), 64, 8, 1000).lanes()).isOne();
   }
 
   @Test
