@@ -1,6 +1,6 @@
 """Compares the perplexity of eight learners with that of one PyTorch loop that has their total batch.
 
-    python ops/bench/language_model.py [--steps 1000] [--rates 0.006 0.012 0.024] [METHOD...]
+    python ops/bench/language_model.py [--steps 1000] [--batch 32] [--rates 0.006 0.012 0.024] [METHOD...]
 
 The model and the optimizer are those of examples/gpt2_authors.py, and the text is the source of Python's standard
 library. All methods train on equally many tokens. Each gets the rate with its best validation perplexity.
@@ -19,7 +19,7 @@ from torch import Tensor
 import starling
 
 EXAMPLE = runpy.run_path(str(Path(__file__).parents[1] / "python" / "examples" / "gpt2_authors.py"))
-LEARNERS, BATCH, HELD_OUT = 8, 8, 512
+LEARNERS, HELD_OUT = 8, 512
 METHODS: dict[str, dict[str, Any]] = {"loop": {}, "default": {}, "diloco": {"algorithm": "diloco"},
                                       "primal-gossip": {"algorithm": "primal-gossip"}}
 
@@ -37,12 +37,12 @@ def bigram(train: Tensor, test: Tensor) -> float:
     return math.exp(-(counts / counts.sum(1, keepdim=True))[test[:, :-1], test[:, 1:]].log().mean())
 
 
-def loop(train: Tensor, steps: int, rate: float, seed: int) -> torch.nn.Module:
+def loop(train: Tensor, steps: int, batch: int, rate: float, seed: int) -> torch.nn.Module:
     torch.manual_seed(seed)
     model = EXAMPLE["gpt2"]()
     optimizer, scheduler = EXAMPLE["adamw"](model, steps, rate)
-    epochs = -(-steps * LEARNERS * BATCH // len(train))
-    for rows in torch.cat([torch.randperm(len(train)) for _ in range(epochs)]).split(LEARNERS * BATCH)[:steps]:
+    epochs = -(-steps * batch // len(train))
+    for rows in torch.cat([torch.randperm(len(train)) for _ in range(epochs)]).split(batch)[:steps]:
         model(train[rows], labels=train[rows]).loss.backward()
         torch.nn.utils.clip_grad_norm_(model.parameters(), 1)
         optimizer.step()
@@ -51,13 +51,14 @@ def loop(train: Tensor, steps: int, rate: float, seed: int) -> torch.nn.Module:
     return model
 
 
-def learners(sets: list[Tensor], steps: int, rate: float, seed: int, options: dict[str, Any]) -> torch.nn.Module:
+def learners(sets: list[Tensor], steps: int, batch: int, rate: float, seed: int,
+             options: dict[str, Any]) -> torch.nn.Module:
     train, validation, test = ([{"input_ids": row, "labels": row} for row in each.tolist()] for each in sets)
     model = EXAMPLE["gpt2"]()
     with tempfile.TemporaryDirectory() as folder:
         run = starling.simulate(
             train, validation=validation, test=test, model=EXAMPLE["gpt2"], optimizer=EXAMPLE["adamw"], lr=rate,
-            learners=LEARNERS, batch=BATCH, updates=steps, seed=seed, steps__clip_norm=1, no_baselines=True, quiet=True,
+            learners=LEARNERS, batch=batch, updates=steps, seed=seed, steps__clip_norm=1, no_baselines=True, quiet=True,
             measuring__evaluation="1h", output__report=False, out=f"{folder}/run", **options)
         model.load_state_dict(run.model.state_dict())
     return model
@@ -72,6 +73,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("methods", nargs="*", metavar="METHOD", help=f"of {', '.join(METHODS)} (default: all)")
     parser.add_argument("--steps", type=int, default=1000, help="of each learner (default: %(default)s)")
+    parser.add_argument("--batch", type=int, default=32, help="of each learner (default: %(default)s)")
     parser.add_argument("--rates", type=float, nargs="+", default=[0.006, 0.012, 0.024], help="default: %(default)s")
     parser.add_argument("--seed", type=int, default=1, help="default: %(default)s")
     given = parser.parse_args()
@@ -83,8 +85,8 @@ def main() -> None:
     for method in given.methods or METHODS:
         results = []
         for rate in given.rates:
-            model = (loop(sets[0], given.steps, rate, given.seed) if method == "loop"
-                     else learners(sets, given.steps, rate, given.seed, METHODS[method]))
+            model = (loop(sets[0], given.steps, LEARNERS * given.batch, rate, given.seed) if method == "loop"
+                     else learners(sets, given.steps, given.batch, rate, given.seed, METHODS[method]))
             results.append((perplexity(model, sets[1]), perplexity(model, sets[2]), rate))
             print(f"  {method}, rate {rate:g}: validation perplexity {results[-1][0]:.3f}", flush=True)
         print(f"{method}: test perplexity {min(results)[1]:.3f} at the rate {min(results)[2]:g}", flush=True)

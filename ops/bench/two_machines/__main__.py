@@ -8,6 +8,7 @@ cores, iproute2, dataset-fashion-mnist, a built source tree, and a Python with P
 from __future__ import annotations
 
 import argparse
+import itertools
 import json
 import os
 import shutil
@@ -88,8 +89,12 @@ def main() -> None:
                  for method in given.methods}
         for condition in given.conditions:
             runs = [(method, 1.0) for method in METHODS] + ([LONGER[condition]] if condition in LONGER else [])
-            rows += [row(results, Trial(task, condition, method, rates[method], factor * given.seconds, 0), given.seeds)
-                     for method, factor in runs if method in rates]
+            trials = [Trial(task, condition, method, rates[method], factor * given.seconds, 0)
+                      for method, factor in runs if method in rates]
+            # The methods take turns, so that a change of the computer's speed affects all of them.
+            for seed, trial in itertools.product(range(1, given.seeds + 1), trials):
+                results.of(trial._replace(seed=seed))
+            rows += [row(results, trial, given.seeds) for trial in trials]
     print("| Task | Condition | Method | Time | Rate | Samples/s | Test loss | Test accuracy |")
     print("|---" * 8 + "|", *rows, sep="\n")
 

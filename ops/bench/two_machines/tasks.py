@@ -105,7 +105,7 @@ def adamw(model: nn.Module, lr: float) -> torch.optim.Optimizer:
 
 
 TASKS = {
-    "resnet20": Task(resnet20, read_images, sgd, 32, (0.0125, 0.025, 0.05), {"optimizer": "momentum"}),
+    "resnet20": Task(resnet20, read_images, sgd, 32, (0.00625, 0.0125, 0.025), {"optimizer": "momentum"}),
     "gpt": Task(Gpt, read_text, adamw, 16, (0.001, 0.002, 0.004),
                 {"optimizer": adamw, "loss": F.cross_entropy, "task": "custom", "step_schedule": "cosine"}),
 }
