@@ -93,7 +93,15 @@ class TorchModelsTest {
 
   /** The module itself asserts that its frozen parameters and its constants never change. */
   @ParameterizedTest
-  @ValueSource(strings = {"gossip", "primal-gossip", "dsgd", "gradient-tracking", "push-sum"})
+  @ValueSource(
+      strings = {
+        "gossip",
+        "primal-gossip",
+        "primal-gossip --set algorithm.max-gain=0",
+        "dsgd",
+        "gradient-tracking",
+        "push-sum"
+      })
   void shouldTrainUnderEachKindOfAlgorithm(String algorithm) throws IOException {
     String options = "--learners 4 --updates 30 --lr 0.1 --set steps.weight-decay=0.01";
     ok(training("simulate", "Everything", "run", options + " --algorithm " + algorithm));
@@ -106,6 +114,7 @@ class TorchModelsTest {
   @CsvSource({
     "Counting,anchored-gossip",
     "Counting,primal-gossip",
+    "Counting,primal-gossip --set algorithm.max-gain=0",
     "Counting,dsgd",
     "Modes,gossip"
   })

@@ -112,7 +112,13 @@ class TorchOptimizerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"anchored-gossip", "primal-gossip", "diloco", "gradient-tracking"})
+  @ValueSource(
+      strings = {
+        "anchored-gossip",
+        "primal-gossip --set algorithm.max-gain=0",
+        "diloco",
+        "gradient-tracking"
+      })
   void shouldTrainSeveralLearners(String algorithm) {
     String options = "--learners 4 --updates 60 --split iid --format json --algorithm " + algorithm;
 

@@ -25,14 +25,14 @@ import dev.starling.params.StateWriter;
  *  x ← z + (ν/G)·(y − z)
  * </pre>
  *
- * <p>n is the number of live learners. H is the largest of the {@link #HORIZON}, the staleness in
- * steps and 3/(1 − β), because z oscillates if steps reach it later than H. t counts the mean steps
- * per learner since the model was initialised or replaced, so that a slow learner's z keeps up with
- * the others. A faster learner counts its own steps. The terms in t are a warm-up: early gradients
- * are large and agree, so their sum would overshoot. G falls again with the schedule from η₀, so
- * that at the end z has caught up with y, and all learners agree. ν = (1 + β)/2 keeps plain SGD
- * away from its limit of stability. With the momentum β, an optimizer already lags, and would
- * oscillate at a low ν.
+ * <p>n is the number of live learners, at most {@link #MAX_GAIN}. H is the largest of the {@link
+ * #HORIZON}, the staleness in steps and 3/(1 − β), because z oscillates if steps reach it later
+ * than H. t counts the mean steps per learner since the model was initialised or replaced, so that
+ * a slow learner's z keeps up with the others. A faster learner counts its own steps. The terms in
+ * t are a warm-up: early gradients are large and agree, so their sum would overshoot. G falls again
+ * with the schedule from η₀, so that at the end z has caught up with y, and all learners agree. ν =
+ * (1 + β)/2 keeps plain SGD away from its limit of stability. With the momentum β, an optimizer
+ * already lags, and would oscillate at a low ν.
  *
  * <p>This is primal averaging, a form of momentum. It replaces the outer momentum of {@code
  * DiLoCo}, and needs no common model to start a round from.
@@ -50,6 +50,22 @@ public final class PrimalAveraging implements Averaging {
           32,
           "[8, inf)",
           "Steps that the moving average spans per unit of gain; raised to the staleness, and to 3/(1 - momentum).");
+
+  public static final Setting MAX_GAIN =
+      Setting.ofInt(
+          "max-gain",
+          0,
+          "[0, inf)",
+          "Limit of the gain; 0 for the number of learners. With 1, the default for a PyTorch module, the learners only average their models.");
+
+  /** Without a gain there is no added noise to average, so x = y = z. */
+  private static final Averaging WITHOUT_GAIN =
+      new Averaging() {
+        @Override
+        public double moveWeight(double plainWeight, double peerSpeed) {
+          return plainWeight * speedWeight(peerSpeed);
+        }
+      };
 
   /** Vectors as long as the model that an instance owns. */
   public static final int VECTORS = 3;
@@ -69,6 +85,7 @@ public final class PrimalAveraging implements Averaging {
 
   private final double minHorizonSteps;
   private final double rateFactor;
+  private final int maxGain;
   private final LayerRange[] statistics;
 
   /** z. */
@@ -99,8 +116,19 @@ public final class PrimalAveraging implements Averaging {
    * @param momentum the optimizer's β, or β₁
    * @param statistics indices of running statistics, which get neither gain nor lag
    */
-  public PrimalAveraging(
+  public static Averaging of(
       AlgorithmSettings settings, int parameters, double momentum, int[] statistics) {
+    return hasGain(settings)
+        ? new PrimalAveraging(settings, parameters, momentum, statistics)
+        : WITHOUT_GAIN;
+  }
+
+  public static boolean hasGain(AlgorithmSettings settings) {
+    return settings.getInt(MAX_GAIN) != 1;
+  }
+
+  PrimalAveraging(AlgorithmSettings settings, int parameters, double momentum, int[] statistics) {
+    maxGain = settings.getInt(MAX_GAIN) == 0 ? Integer.MAX_VALUE : settings.getInt(MAX_GAIN);
     minHorizonSteps = Math.max(settings.getDouble(HORIZON), MOMENTUM_LAGS / (1 - momentum));
     horizonSteps = minHorizonSteps;
     rateFactor = (1 + momentum) / 2;
@@ -136,16 +164,20 @@ public final class PrimalAveraging implements Averaging {
     horizonSteps = Math.max(minHorizonSteps, steps);
   }
 
+  @Override
+  public double moveWeight(double plainWeight, double peerSpeed) {
+    return localWeight() * speedWeight(peerSpeed);
+  }
+
   /**
    * A partition drifts once it has been read many times. A move between machines of unequal speed
    * shows mostly the faster one's lead, which is no drift, so its weight is the square of the
    * speeds' ratio. The faster machine applies its correction more often, and takes that ratio once
    * more to keep the sum at 0.
    */
-  @Override
-  public double moveWeight(double plainWeight, double peerSpeed) {
+  private static double speedWeight(double peerSpeed) {
     double ratio = Math.min(peerSpeed, 1 / peerSpeed);
-    return localWeight() * ratio * ratio * Math.min(1, peerSpeed);
+    return ratio * ratio * Math.min(1, peerSpeed);
   }
 
   /** Returns ν/G, by which x moves when y moves by 1. */
@@ -204,7 +236,10 @@ public final class PrimalAveraging implements Averaging {
     startMeanSteps = meanSteps;
     pendingSteps = 0;
     ageSteps += elapsedSteps;
-    gain = Math.min(learners, Math.sqrt(1 + GAIN_GROWTH * rateShare * ageSteps / horizonSteps));
+    gain =
+        Math.min(
+            Math.min(learners, maxGain),
+            Math.sqrt(1 + GAIN_GROWTH * rateShare * ageSteps / horizonSteps));
     for (LayerRange range : statistics) {
       mergeStatistics(y, range);
     }

@@ -249,7 +249,7 @@ record LearnerParts(
       SharedParts shared) {
     AlgorithmSettings algorithm = settings.gossip().algorithm().orElse(AlgorithmSettings.GOSSIP);
     if (algorithm.isPrimal()) {
-      return new PrimalAveraging(algorithm, task.parameters(), momentum, task.runningStatistics());
+      return PrimalAveraging.of(algorithm, task.parameters(), momentum, task.runningStatistics());
     }
     if (!algorithm.isAnchored()) {
       return Averaging.NONE;

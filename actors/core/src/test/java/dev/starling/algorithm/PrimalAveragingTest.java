@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.params.ParameterVector;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,37 @@ class PrimalAveragingTest {
 
     primal.endBlock(y, 1016, 4, 0);
     assertThat(primal.lagSteps()).isEqualTo(32);
+  }
+
+  @Test
+  void shouldKeepTheGainWithinItsLimit() {
+    try (Averaging limited = withMaxGain(3)) {
+      limited.resetTo(y);
+      for (int step = 0; step < 1000; step++) {
+        limited.countStep();
+      }
+      limited.endBlock(y, 1000, 4, 1);
+
+      assertThat(limited.lagUpdates(1)).isEqualTo(3 * 32);
+    }
+  }
+
+  @Test
+  void shouldTrainAndEvaluateTheGossipedModelItselfWithoutAGain() {
+    Averaging plain = withMaxGain(1);
+
+    assertThat(plain.beginStep(y)).isSameAs(y);
+    assertThat(plain.model(y)).isSameAs(y);
+    assertThat(plain.beginUpdate(1, 0, 0)).isOne();
+    assertThat(plain.moveWeight(0.5, 4)).isEqualTo(0.5 / 16);
+  }
+
+  private static Averaging withMaxGain(int gain) {
+    List<AlgorithmSettings.Value> values = List.of(new AlgorithmSettings.Value("max-gain", gain));
+    AlgorithmSettings settings =
+        new AlgorithmSettings(
+            "primal-gossip", AlgorithmSettings.Timing.GOSSIP, values, "mean", "none", "");
+    return PrimalAveraging.of(settings, LENGTH, 0, new int[0]);
   }
 
   @Test

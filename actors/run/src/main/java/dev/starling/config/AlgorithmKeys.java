@@ -3,9 +3,11 @@ package dev.starling.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.PrimalAveraging;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.data.NearestName;
+import dev.starling.keys.Keys;
 import dev.starling.python.PythonCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -53,6 +55,14 @@ public final class AlgorithmKeys {
       } else if (!text.equals(AlgorithmSpec.AUTO)) {
         warnings.add(settings.idle(path, spec.noSuchSetting()));
       }
+    }
+    if (spec.name().equals(AlgorithmSettings.PRIMAL_GOSSIP)
+        && PythonCode.isNamedBy(settings.get(Keys.MODEL))) {
+      // A gain acts like a higher learning rate, and a module's rate comes from a plain loop.
+      given.merge(
+          PrimalAveraging.MAX_GAIN.name(),
+          "1",
+          (stated, one) -> stated.equals(AlgorithmSpec.AUTO) ? one : stated);
     }
     values = spec.configure(given);
   }

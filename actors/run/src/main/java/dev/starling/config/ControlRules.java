@@ -120,8 +120,7 @@ final class ControlRules {
                   ? Double.POSITIVE_INFINITY
                   : maxStalenessSteps / settings.unlessAuto(TAU).orElse(1));
       if (PythonCode.isNamedBy(settings.get(MODEL))) {
-        // The gain of primal gossip multiplies the distance between stale models, which can cost
-        // a convolutional network a point of accuracy at 8 steps.
+        // Stale models can cost a convolutional network a point of accuracy at 8 steps.
         exchange = exchange.withShortUpdates();
       }
       // A short run, or one of automatic length, takes no further steps that would make up for

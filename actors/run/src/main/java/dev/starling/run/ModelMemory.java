@@ -75,7 +75,7 @@ final class ModelMemory {
 
   /** Returns the number of vectors of a learner: θ, the optimizer's state, and any anchor. */
   private static int vectors(RunDescription run) {
-    if (run.gossip().algorithm().isPrimal()) {
+    if (run.gossip().algorithm().isPrimal() && PrimalAveraging.hasGain(run.gossip().algorithm())) {
       return vectors(run.steps().optimizer()) + PrimalAveraging.VECTORS;
     }
     // An anchor owns its model and the pending steps.

@@ -110,6 +110,10 @@ public final class RunMigration {
       boolean hasMomentum = stored.getDouble(Keys.MOMENTUM.name()) > 0;
       absent.put(Keys.OPTIMIZER.name(), hasMomentum ? "momentum" : "sgd");
     }
+    if (has(stored, Keys.ALGORITHM, "primal-gossip")) {
+      // Its checkpoints hold the moving average that comes with a gain.
+      absent.put(SETTING + "max-gain", 0);
+    }
     return ConfigFactory.parseMap(pinned)
         .withFallback(withRenamedSettings(stored.withoutPath(BEHAVIOUR)))
         .withFallback(ConfigFactory.parseMap(absent));

@@ -2,7 +2,11 @@ package dev.starling.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import dev.starling.algorithm.PrimalAveraging;
 import dev.starling.run.RunDescription;
+import dev.starling.stored.RunMigration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,6 +93,28 @@ class PrimalRulesTest {
     Path file = Files.writeString(folder.resolve("config.conf"), stored);
 
     assertThat(RunConfig.load(Optional.of(file), List.of()).warnings(RunCommand.TRAIN)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run.model=mlp:8, 0",
+    "run.model=python:net.py:make, 1",
+    "run.model=python:net.py:make algorithm.max-gain=auto, 1",
+    "run.model=python:net.py:make algorithm.max-gain=0, 0",
+    "run.model=mlp:8 algorithm.max-gain=3, 3"
+  })
+  void shouldGiveOnlyAModuleNoGainByDefault(String keys, int maxGain) {
+    assertThat(config(keys).describe().gossip().algorithm().getInt(PrimalAveraging.MAX_GAIN))
+        .isEqualTo(maxGain);
+  }
+
+  @Test
+  void shouldKeepTheGainOfARunThatWasStoredWithoutALimit() {
+    Config stored = ConfigFactory.parseString(config("run.model=python:net.py:make").render());
+    String key = "algorithm.max-gain";
+
+    assertThat(RunMigration.ofRun(stored).getInt(key)).isOne();
+    assertThat(RunMigration.ofRun(stored.withoutPath(key)).getInt(key)).isZero();
   }
 
   private static RunConfig config(String more) {

@@ -40,7 +40,7 @@ final class GossipAlgorithms {
             .ownRule("gossip, with primal averaging")
             .sends("log n", ON_AVERAGE)
             .with(COMPRESSION)
-            .withSettings(PrimalAveraging.HORIZON),
+            .withSettings(PrimalAveraging.HORIZON, PrimalAveraging.MAX_GAIN),
         gossip("exchange", "two random learners average their models")
             .from("randomized pairwise gossip, Boyd et al. 2006")
             .deviates(
