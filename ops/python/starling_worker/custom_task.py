@@ -1,4 +1,4 @@
-"""Computes the loss of a custom task, whose samples have any form. docs/own-models.md has the rules."""
+"""Computes the loss of a custom task, whose samples have any form. docs/own-models-reference.md has the rules."""
 from __future__ import annotations
 
 import inspect
