@@ -1,6 +1,6 @@
 """Compares the perplexity of eight learners with that of one PyTorch loop that has their total batch.
 
-    python ops/bench/language_model.py [--steps 1000] [--batch 32] [--rates 0.006 0.012 0.024] [METHOD...]
+    python ops/bench/language_model.py [--steps 1000] [--batch 8] [--rates 0.006 0.012 0.024] [METHOD...]
 
 The model and the optimizer are those of examples/gpt2_authors.py, and the text is the source of Python's standard
 library. All methods train on equally many tokens. Each gets the rate with its best validation perplexity.
@@ -21,7 +21,7 @@ import starling
 EXAMPLE = runpy.run_path(str(Path(__file__).parents[1] / "python" / "examples" / "gpt2_authors.py"))
 LEARNERS, HELD_OUT = 8, 512
 METHODS: dict[str, dict[str, Any]] = {"loop": {}, "default": {}, "diloco": {"algorithm": "diloco"},
-                                      "primal-gossip": {"algorithm": "primal-gossip"}}
+                                      "gossip": {"algorithm": "gossip"}}
 
 
 def read() -> list[Tensor]:
@@ -73,7 +73,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("methods", nargs="*", metavar="METHOD", help=f"of {', '.join(METHODS)} (default: all)")
     parser.add_argument("--steps", type=int, default=1000, help="of each learner (default: %(default)s)")
-    parser.add_argument("--batch", type=int, default=32, help="of each learner (default: %(default)s)")
+    parser.add_argument("--batch", type=int, default=8, help="of each learner (default: %(default)s)")
     parser.add_argument("--rates", type=float, nargs="+", default=[0.006, 0.012, 0.024], help="default: %(default)s")
     parser.add_argument("--seed", type=int, default=1, help="default: %(default)s")
     given = parser.parse_args()

@@ -38,6 +38,7 @@ import dev.starling.config.Rule.Choice;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.gossiprate.ShortRun;
 import dev.starling.keys.Key;
+import dev.starling.model.TorchSpec;
 import dev.starling.python.PythonCode;
 import java.util.List;
 
@@ -76,7 +77,7 @@ final class ControlRules {
           Rule.of(TAU, ControlRules::tau),
           StalenessBoundRule.RULE,
           Rule.of(STALENESS_TARGET, ControlRules::stalenessTarget)
-              .reads(ALGORITHM, SCHEDULE, SPLIT, PLACEMENT),
+              .reads(ALGORITHM, SCHEDULE, SPLIT, PLACEMENT, MODEL),
           Rule.of(LEAD, ControlRules::lead).reads(ALGORITHM, CONTROL, LEARNERS, STAGES, CLOCK));
 
   /**
@@ -103,6 +104,12 @@ final class ControlRules {
    * further steps, and on non-IID tables it needs no further ones up to about this staleness.
    */
   private static final double TARGET_UNTIL_PLATEAU = 5;
+
+  /**
+   * The learners' models then agree after nearly every step, as those of a synchronous loop do.
+   * Real lanes answer only between their steps, and so exchange as often as they can.
+   */
+  private static final double TARGET_OF_OWN_OPTIMIZER = 0.25;
 
   private ControlRules() {}
 
@@ -287,13 +294,18 @@ final class ControlRules {
     if (PrimalRules.isChosen(in)) {
       return Choice.of(1.0, "a controller lengthens the update until gossip is cheap").keptAuto();
     }
+    if (in.algorithm().has(Capability.PAIRWISE_EXCHANGE)
+        && TorchSpec.namesOptimizer(in.get(MODEL))) {
+      return Choice.of(
+          TARGET_OF_OWN_OPTIMIZER, "a rate that suits one loop needs models that agree");
+    }
     boolean toleratesStaleness =
         in.is(SCHEDULE, ValidationRules.PLATEAU)
             && in.algorithm().name().equals(AlgorithmSettings.ANCHORED_GOSSIP)
             && !RunRules.isIid(in.get(SPLIT), in.get(PLACEMENT));
     return toleratesStaleness
         ? Choice.of(TARGET_UNTIL_PLATEAU, "fresher models do not lower the plateau of the loss")
-        : Choice.of(1.0, "the default of all algorithms but primal-gossip");
+        : Choice.of(1.0, "the default");
   }
 
   private static Choice<Integer> lead(Inputs in) {

@@ -30,6 +30,7 @@ import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.keys.Key;
+import dev.starling.keys.Keys;
 import dev.starling.model.ModelTraits;
 import dev.starling.model.TorchSpec;
 import dev.starling.python.PythonCode;
@@ -44,6 +45,11 @@ import java.util.Optional;
 final class RunRules {
   /** The keys that anchored gossip accepts only with their defaults. */
   static final List<Key<?>> PLAIN_GOSSIP_KEYS = List.of(PROTOCOL, MIXING, WEIGHT);
+
+  /** The keys that apply to gossip by pushes, but not to the algorithm exchange. */
+  private static final Key<?>[] PUSH_KEYS = {
+    Keys.COMPRESSION, Keys.CONTROL, Keys.BETWEEN_MACHINES, Keys.MAX_STALENESS
+  };
 
   static final List<Rule<?>> RULES =
       List.of(
@@ -71,6 +77,7 @@ final class RunRules {
           Rule.of(ALGORITHM, RunRules::algorithm)
               .reads(SOURCE, MODEL, FROM)
               .reads(LEARNERS)
+              .reads(PUSH_KEYS)
               .reads(PrimalRules.KEYS));
 
   private static final int TABULAR_BATCH = 256;
@@ -193,6 +200,21 @@ final class RunRules {
         : Choice.of(100.0, "the default among sites");
   }
 
+  /**
+   * Chooses an algorithm for IID partitions that suits a recipe for one loop. A trailing average
+   * does not. Neither do pushes: they give each learner's step a random weight in the mean model,
+   * and that noise costs a language model over a tenth in perplexity.
+   */
+  private static Choice<String> forOwnOptimizer(Inputs in) {
+    for (Key<?> key : PUSH_KEYS) {
+      if (in.stated(key).isPresent()) {
+        String reason = "selected by " + key + ", which exchange does not support";
+        return Choice.of(AlgorithmSettings.GOSSIP.name(), reason).announced();
+      }
+    }
+    return Choice.of("exchange", "keeps the mean of the steps of the model's own optimizer");
+  }
+
   private static Choice<String> algorithm(Inputs in) {
     String plain = AlgorithmSettings.GOSSIP.name();
     if (in.isPacedAmongSites()) {
@@ -213,9 +235,7 @@ final class RunRules {
         && TorchSpec.namesOptimizer(in.get(MODEL))
         && !in.statesSettingOf(AlgorithmSettings.PRIMAL_GOSSIP)
         && !in.statesSettingOf(AlgorithmSettings.ANCHORED_GOSSIP)) {
-      // The other two take gradients at a trailing average, which a recipe for one loop does not
-      // suit.
-      return Choice.of(plain, "applies the model's own optimizer as it is, on IID partitions");
+      return forOwnOptimizer(in);
     }
     if (PrimalRules.applies(in)) {
       return Choice.of(

@@ -594,8 +594,8 @@ public final class Keys {
                   + " block; 'starling config' lists them at its end.")
           .auto(
               "anchored-gossip",
-              "gossip for a PyTorch model with its own optimizer on the split iid; else primal-gossip for several learners on the split iid of 10,000 training rows or more; else anchored-gossip, or gossip with run.stages, with one learner, for a linear model on sparse data, or with a value that only gossip supports (of gossip.protocol, gossip.mixing, gossip.weight or gossip.capacity)",
-              "The default primal-gossip also needs shared data, natural clocks, the complete graph, gossip.capacity = law, no DP-SGD, and no setting of anchored-gossip");
+              "exchange for a PyTorch model with its own optimizer on the split iid; else primal-gossip for several learners on the split iid of 10,000 training rows or more; else anchored-gossip, or gossip with run.stages, with one learner, for a linear model on sparse data, or with a value that only gossip supports (of gossip.protocol, gossip.mixing, gossip.weight or gossip.capacity)",
+              "The default primal-gossip also needs shared data, natural clocks, the complete graph, gossip.capacity = law, no DP-SGD, and no setting of anchored-gossip. A stated algorithm.compression, gossip.control, gossip.between-machines or gossip.max-staleness selects gossip in place of exchange");
 
   public static final Key<String> AGGREGATION =
       text("algorithm.mixing", "mean")
@@ -650,7 +650,7 @@ public final class Keys {
                   + " mix. On a sparse graph, the target holds only between neighbours; starling topology gives the gossip rate for a mean over all pairs.")
           .auto(
               "1",
-              "1, or 5 for anchored-gossip on non-IID data under steps.schedule = plateau; under primal-gossip, an update then has as many steps as keep gossip at a twentieth of the CPU time");
+              "1, but 0.25 for exchange with a PyTorch model's own optimizer, and 5 for anchored-gossip on non-IID data under steps.schedule = plateau; under primal-gossip, an update then has as many steps as keep gossip at a twentieth of the CPU time");
 
   public static final Key<String> CONTROL =
       choice("gossip.control", "auto", "auto", "on", "off")

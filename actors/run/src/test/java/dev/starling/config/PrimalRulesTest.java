@@ -108,6 +108,34 @@ class PrimalRulesTest {
         .isEqualTo(maxGain);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "run.seed=1, exchange",
+    "run.topology=ring, exchange",
+    "gossip.rate=5, exchange",
+    "run.learners=1, gossip",
+    "algorithm.compression=half, gossip",
+    "gossip.control=on, gossip",
+    "gossip.between-machines=exchange, gossip",
+    "data.split=quantity:0.5, anchored-gossip"
+  })
+  void shouldKeepTheMeanOfTheStepsOfAModelsOwnOptimizer(String key, String algorithm) {
+    RunConfig config = config("run.model=python:net.py:make?optimizer=adamw " + key);
+
+    assertThat(config.describe().gossip().algorithmName()).isEqualTo(algorithm);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run.model=python:net.py:make?optimizer=adamw, 0.25",
+    "run.model=python:net.py:make?optimizer=adamw algorithm.name=gossip, 1",
+    "algorithm.name=exchange, 1"
+  })
+  void shouldExchangeMoreOftenOnlyForAModelsOwnOptimizer(String keys, double target) {
+    assertThat(Double.parseDouble(config(keys).rendered("gossip.staleness-target")))
+        .isEqualTo(target);
+  }
+
   @Test
   void shouldKeepTheGainOfARunThatWasStoredWithoutALimit() {
     Config stored = ConfigFactory.parseString(config("run.model=python:net.py:make").render());
