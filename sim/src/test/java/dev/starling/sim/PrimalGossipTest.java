@@ -55,6 +55,19 @@ class PrimalGossipTest {
         .isLessThan(loss(IMAGES + "run.learners=1 run.seconds=1.5"));
   }
 
+  /**
+   * The mean model moves by the mean of the steps, which is (1 + 0.25)/2 of the fast learner's,
+   * with less noise.
+   */
+  @Test
+  void shouldNotTakeAFasterMachinesLeadForDriftWithoutAGain() {
+    String two =
+        "algorithm.name=primal-gossip algorithm.max-gain=1 run.learners=2 machines.count=2 clock.speeds=[1,0.25]";
+
+    assertThat(loss(IMAGES + "run.seconds=1 " + two))
+        .isLessThan(loss(IMAGES + "run.seconds=1 run.learners=1 steps.size=0.03125"));
+  }
+
   @Test
   void shouldMakeTheStatedUpdatesAndPassTheSlowestOnesOn() {
     RunSummary run = summary(IMAGES + FOUR + "run.updates=500 clock.speeds=[1,1,1,0.1]");

@@ -33,6 +33,11 @@ public interface Averaging extends AutoCloseable {
     return false;
   }
 
+  /** Returns whether the partitions are IID, so that a faster peer's lead is no drift. */
+  default boolean assumesIid() {
+    return false;
+  }
+
   /** Sets x = z = y, at the start and after y has been replaced. */
   default void resetTo(ParameterVector y) {}
 

@@ -62,6 +62,11 @@ public final class PrimalAveraging implements Averaging {
   private static final Averaging WITHOUT_GAIN =
       new Averaging() {
         @Override
+        public boolean assumesIid() {
+          return true;
+        }
+
+        @Override
         public double moveWeight(double plainWeight, double peerSpeed) {
           return plainWeight * speedWeight(peerSpeed);
         }
@@ -141,6 +146,11 @@ public final class PrimalAveraging implements Averaging {
   @Override
   public ParameterVector model(ParameterVector y) {
     return average;
+  }
+
+  @Override
+  public boolean assumesIid() {
+    return true;
   }
 
   @Override

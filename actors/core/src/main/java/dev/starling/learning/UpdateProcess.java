@@ -86,7 +86,7 @@ final class UpdateProcess implements AutoCloseable {
             ? Math.max(1, law.target())
             : 1;
     averaging = training.averaging();
-    peerSpeeds = averaging.hasBlocks() ? new RelativeSpeeds() : null;
+    peerSpeeds = averaging.assumesIid() ? new RelativeSpeeds() : null;
     this.timer = timer;
     this.training = training;
     this.guard = guard;
@@ -146,7 +146,7 @@ final class UpdateProcess implements AutoCloseable {
   /** Applies the plan from the next update on. */
   void follow(GossipPlan plan) {
     timer.follow(plan);
-    if (averaging.hasBlocks()) {
+    if (averaging.assumesIid()) {
       double staleness = expectedStaleness * plan.updateLength();
       rates.scaleWindow(staleness);
       averaging.expectStaleness(staleness * settings.stepsPerUpdate());
@@ -282,7 +282,7 @@ final class UpdateProcess implements AutoCloseable {
   /** Learns from a move between machines, which also shows that they have not stalled. */
   void onMove(FrameView frame, ParameterView move, long nowNs, LearnerEffects effects) {
     double peerSpeed =
-        averaging.hasBlocks()
+        averaging.assumesIid()
             ? peerSpeeds.ratio(frame.source(), frame.sourceVersion(), versions.own())
             : 1;
     training.onMove(frame.offset(), move, frame.capacityIntegral(), peerSpeed);

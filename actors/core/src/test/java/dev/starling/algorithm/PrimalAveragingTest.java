@@ -86,6 +86,7 @@ class PrimalAveragingTest {
     assertThat(plain.beginStep(y)).isSameAs(y);
     assertThat(plain.model(y)).isSameAs(y);
     assertThat(plain.beginUpdate(1, 0, 0)).isOne();
+    assertThat(plain.assumesIid()).isTrue();
     assertThat(plain.moveWeight(0.5, 4)).isEqualTo(0.5 / 16);
   }
 
