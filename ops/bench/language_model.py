@@ -21,7 +21,8 @@ import starling
 EXAMPLE = runpy.run_path(str(Path(__file__).parents[1] / "python" / "examples" / "gpt2_authors.py"))
 LEARNERS, HELD_OUT = 8, 512
 METHODS: dict[str, dict[str, Any]] = {"loop": {}, "default": {}, "diloco": {"algorithm": "diloco"},
-                                      "gossip": {"algorithm": "gossip"}}
+                                      "gossip": {"algorithm": "gossip"},
+                                      "stale-exchange": {"staleness_target": 1}}
 
 
 def read() -> list[Tensor]:

@@ -115,7 +115,9 @@ class TorchOptimizerTest {
   @ValueSource(
       strings = {
         "anchored-gossip",
+        "primal-gossip",
         "primal-gossip --set algorithm.max-gain=0",
+        "auto --personal *bias",
         "diloco",
         "gradient-tracking"
       })

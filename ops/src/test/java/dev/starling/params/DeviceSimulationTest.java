@@ -101,6 +101,7 @@ class DeviceSimulationTest {
   @ValueSource(
       strings = {
         "algorithm.name=ad-psgd",
+        "algorithm.name=exchange",
         "algorithm.name=gossip-aga",
         "algorithm.name=dsgd algorithm.mixing=median",
         "algorithm.name=choco-sgd algorithm.compression=top-k:0.5"

@@ -55,6 +55,7 @@ final class ControlRules {
   static final List<Rule<?>> RULES =
       List.of(
           Rule.of(CONTROL, ControlRules::control)
+              .reads(MODEL)
               .reads(ALGORITHM, PROTOCOL, COMPRESSION, CAPACITY, FEEDBACK)
               .reads(TOPOLOGY, STAGES, CLOCK, NETWORK_BANDWIDTH, FAULTS_EGRESS)
               .alsoFor(ON),
@@ -188,7 +189,15 @@ final class ControlRules {
       return Choice.of(ON, "a controller holds the staleness target between machines").keptAuto();
     }
     String needed = missing.isEmpty() ? "clock.kind = natural" : missing;
-    return Choice.of(OFF, "the controller between machines is on only with " + needed).announced();
+    Choice<String> off =
+        Choice.of(OFF, "the controller between machines is on only with " + needed);
+    // That default is no side effect of an option.
+    return exchangesForOwnOptimizer(in) ? off : off.announced();
+  }
+
+  private static boolean exchangesForOwnOptimizer(Inputs in) {
+    return in.algorithm().has(Capability.PAIRWISE_EXCHANGE)
+        && TorchSpec.namesOptimizer(in.get(MODEL));
   }
 
   /** Returns the setting that a controller would need; empty if it lacks none. */
@@ -294,8 +303,7 @@ final class ControlRules {
     if (PrimalRules.isChosen(in)) {
       return Choice.of(1.0, "a controller lengthens the update until gossip is cheap").keptAuto();
     }
-    if (in.algorithm().has(Capability.PAIRWISE_EXCHANGE)
-        && TorchSpec.namesOptimizer(in.get(MODEL))) {
+    if (exchangesForOwnOptimizer(in)) {
       return Choice.of(
           TARGET_OF_OWN_OPTIMIZER, "a rate that suits one loop needs models that agree");
     }

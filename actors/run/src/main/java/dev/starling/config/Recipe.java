@@ -35,7 +35,7 @@ public final class Recipe {
 
   private void addAlgorithm(RunDescription run) {
     AlgorithmSettings algorithm = run.gossip().algorithm();
-    values.put(Keys.ALGORITHM.name(), algorithm.name());
+    values.put(Keys.ALGORITHM.name(), run.gossip().algorithmName());
     config
         .algorithmValues()
         .forEach(each -> values.put("algorithm." + each.name(), Setting.format(each.number())));

@@ -51,6 +51,9 @@ final class RunRules {
     Keys.COMPRESSION, Keys.CONTROL, Keys.BETWEEN_MACHINES, Keys.MAX_STALENESS
   };
 
+  /** The values of those keys that ask for nothing. */
+  private static final List<Object> SWITCHED_OFF = List.of("none", "off", "push", 0.0);
+
   static final List<Rule<?>> RULES =
       List.of(
           LearnerRules.RULE,
@@ -207,7 +210,7 @@ final class RunRules {
    */
   private static Choice<String> forOwnOptimizer(Inputs in) {
     for (Key<?> key : PUSH_KEYS) {
-      if (in.stated(key).isPresent()) {
+      if (in.stated(key).filter(value -> !SWITCHED_OFF.contains(value)).isPresent()) {
         String reason = "selected by " + key + ", which exchange does not support";
         return Choice.of(AlgorithmSettings.GOSSIP.name(), reason).announced();
       }

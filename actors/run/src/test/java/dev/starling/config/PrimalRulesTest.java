@@ -113,6 +113,7 @@ class PrimalRulesTest {
     "run.seed=1, exchange",
     "run.topology=ring, exchange",
     "gossip.rate=5, exchange",
+    "gossip.control=off gossip.max-staleness=0 algorithm.compression=none, exchange",
     "run.learners=1, gossip",
     "algorithm.compression=half, gossip",
     "gossip.control=on, gossip",
@@ -123,6 +124,7 @@ class PrimalRulesTest {
     RunConfig config = config("run.model=python:net.py:make?optimizer=adamw " + key);
 
     assertThat(config.describe().gossip().algorithmName()).isEqualTo(algorithm);
+    assertThat(Recipe.of(config, Optional.empty())).containsEntry("algorithm.name", algorithm);
   }
 
   @ParameterizedTest
