@@ -30,7 +30,6 @@ import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.config.Resolver.Inputs;
 import dev.starling.config.Rule.Choice;
 import dev.starling.keys.Key;
-import dev.starling.keys.Keys;
 import dev.starling.model.ModelTraits;
 import dev.starling.model.TorchSpec;
 import dev.starling.python.PythonCode;
@@ -45,14 +44,6 @@ import java.util.Optional;
 final class RunRules {
   /** The keys that anchored gossip accepts only with their defaults. */
   static final List<Key<?>> PLAIN_GOSSIP_KEYS = List.of(PROTOCOL, MIXING, WEIGHT);
-
-  /** The keys that apply to gossip by pushes, but not to the algorithm exchange. */
-  private static final Key<?>[] PUSH_KEYS = {
-    Keys.COMPRESSION, Keys.CONTROL, Keys.BETWEEN_MACHINES, Keys.MAX_STALENESS
-  };
-
-  /** The values of those keys that ask for nothing. */
-  private static final List<Object> SWITCHED_OFF = List.of("none", "off", "push", 0.0);
 
   static final List<Rule<?>> RULES =
       List.of(
@@ -80,7 +71,6 @@ final class RunRules {
           Rule.of(ALGORITHM, RunRules::algorithm)
               .reads(SOURCE, MODEL, FROM)
               .reads(LEARNERS)
-              .reads(PUSH_KEYS)
               .reads(PrimalRules.KEYS));
 
   private static final int TABULAR_BATCH = 256;
@@ -203,21 +193,6 @@ final class RunRules {
         : Choice.of(100.0, "the default among sites");
   }
 
-  /**
-   * Chooses an algorithm for IID partitions that suits a recipe for one loop. A trailing average
-   * does not. Neither do pushes: they give each learner's step a random weight in the mean model,
-   * and that noise costs a language model over a tenth in perplexity.
-   */
-  private static Choice<String> forOwnOptimizer(Inputs in) {
-    for (Key<?> key : PUSH_KEYS) {
-      if (in.stated(key).filter(value -> !SWITCHED_OFF.contains(value)).isPresent()) {
-        String reason = "selected by " + key + ", which exchange does not support";
-        return Choice.of(AlgorithmSettings.GOSSIP.name(), reason).announced();
-      }
-    }
-    return Choice.of("exchange", "keeps the mean of the steps of the model's own optimizer");
-  }
-
   private static Choice<String> algorithm(Inputs in) {
     String plain = AlgorithmSettings.GOSSIP.name();
     if (in.isPacedAmongSites()) {
@@ -238,7 +213,10 @@ final class RunRules {
         && TorchSpec.namesOptimizer(in.get(MODEL))
         && !in.statesSettingOf(AlgorithmSettings.PRIMAL_GOSSIP)
         && !in.statesSettingOf(AlgorithmSettings.ANCHORED_GOSSIP)) {
-      return forOwnOptimizer(in);
+      // A recipe for one loop suits neither a trailing average nor pushes. Those give each
+      // learner's
+      // step a random weight in the mean model, which costs a language model much perplexity.
+      return Choice.of("exchange", "keeps the mean of the steps of the model's own optimizer");
     }
     if (PrimalRules.applies(in)) {
       return Choice.of(

@@ -595,7 +595,7 @@ public final class Keys {
           .auto(
               "anchored-gossip",
               "exchange for a PyTorch model with its own optimizer on the split iid; else primal-gossip for several learners on the split iid of 10,000 training rows or more; else anchored-gossip, or gossip with run.stages, with one learner, for a linear model on sparse data, or with a value that only gossip supports (of gossip.protocol, gossip.mixing, gossip.weight or gossip.capacity)",
-              "The default primal-gossip also needs shared data, natural clocks, the complete graph, gossip.capacity = law, no DP-SGD, and no setting of anchored-gossip. Turning on algorithm.compression, gossip.control, gossip.max-staleness or the exchange of gossip.between-machines selects gossip in place of exchange");
+              "The default primal-gossip also needs shared data, natural clocks, the complete graph, gossip.capacity = law, no DP-SGD, and no setting of anchored-gossip");
 
   public static final Key<String> AGGREGATION =
       text("algorithm.mixing", "mean")

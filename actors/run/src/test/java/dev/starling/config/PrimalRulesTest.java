@@ -115,9 +115,6 @@ class PrimalRulesTest {
     "gossip.rate=5, exchange",
     "gossip.control=off gossip.max-staleness=0 algorithm.compression=none, exchange",
     "run.learners=1, gossip",
-    "algorithm.compression=half, gossip",
-    "gossip.control=on, gossip",
-    "gossip.between-machines=exchange, gossip",
     "data.split=quantity:0.5, anchored-gossip"
   })
   void shouldKeepTheMeanOfTheStepsOfAModelsOwnOptimizer(String key, String algorithm) {
