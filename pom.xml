@@ -609,6 +609,8 @@
           <configuration>
             <skipIfEmpty>false</skipIfEmpty>
             <archive>
+              <!-- The archive then compresses them as a whole, which is smaller. -->
+              <compress>false</compress>
               <manifestEntries>
                 <Implementation-Title>${project.name}</Implementation-Title>
                 <Implementation-Version>${project.version}</Implementation-Version>
