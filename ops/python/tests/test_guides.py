@@ -46,9 +46,9 @@ def run_blocks(language, blocks, folder):
 
 def pattern(printed):
     """Matches the lines in their order. Numbers differ between machines, and "…" stands for any text."""
-    lines = (re.sub(r"\d+(\\\.\d+)?", r"[\\d.,]+", r"\s+".join(map(re.escape, line.split()))).replace("…", ".*")
-             for line in printed.splitlines())
-    return r"[\s\S]*?".join(lines)
+    lines = (r"\s+".join(map(re.escape, line.split())) for line in printed.splitlines())
+    with_any_numbers = re.sub(r"\d+(\\\.\d+)?", r"[\\d.,]+", r"[\s\S]*?".join(lines))
+    return with_any_numbers.replace(r"\s+…", ".*")
 
 
 @pytest.mark.long

@@ -78,6 +78,7 @@ class DeviceSimulationTest {
     "primal-gossip, plain, steps.optimizer=adam algorithm.max-gain=0",
     "gossip, plain, steps.optimizer=adam",
     "dsgd, plain, steps.optimizer=adam",
+    "exchange, plain, steps.optimizer=adam",
     "anchored-gossip, Skipping, steps.optimizer=adam steps.weight-decay=0.1",
     "dsgd, Skipping, steps.optimizer=momentum steps.weight-decay=0.01",
     "anchored-gossip, normalized, network.latency=fixed:0.005 network.loss=0.1",
@@ -101,7 +102,6 @@ class DeviceSimulationTest {
   @ValueSource(
       strings = {
         "algorithm.name=ad-psgd",
-        "algorithm.name=exchange",
         "algorithm.name=gossip-aga",
         "algorithm.name=dsgd algorithm.mixing=median",
         "algorithm.name=choco-sgd algorithm.compression=top-k:0.5"
