@@ -213,9 +213,8 @@ final class RunRules {
         && TorchSpec.namesOptimizer(in.get(MODEL))
         && !in.statesSettingOf(AlgorithmSettings.PRIMAL_GOSSIP)
         && !in.statesSettingOf(AlgorithmSettings.ANCHORED_GOSSIP)) {
-      // A recipe for one loop suits neither a trailing average nor pushes. Those give each
-      // learner's
-      // step a random weight in the mean model, which costs a language model much perplexity.
+      // A recipe for one loop suits neither a trailing average nor pushes. A push gives each step a
+      // random weight in the mean model, which costs a language model much perplexity.
       return Choice.of("exchange", "keeps the mean of the steps of the model's own optimizer");
     }
     if (PrimalRules.applies(in)) {
